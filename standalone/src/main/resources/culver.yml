@@ -41,8 +41,11 @@ culver:
     # must begin with its header, and all limits apply to the client's address in it. Comma-separated,
     # such as 10.1.0.5, 10.2.0.0/24. Any host in these networks can claim any address.
     proxy-protocol-from: ""
-    # When the process stops, it closes its connections over up to this many seconds, so that the
-    # clients do not all reconnect at the same time.
+    # When the process stops, it closes this many connections a second, so that the clients do not all
+    # log in again at the same time.
+    drain-per-second: 50
+    # If that would take longer than this, it closes them faster. In a cluster, allow a front end's
+    # connections divided by the rate: 200 for 10,000.
     drain-seconds: 10
 
   lmtp:

@@ -1,5 +1,6 @@
 package io.culver.imap;
 
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
@@ -26,7 +27,7 @@ import java.util.OptionalInt;
  * @param i18nLevel announces I18NLEVEL=1, by which searches compare texts more strictly. RFC 5255
  *     §4
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
- * @param drain the longest time over which clients are disconnected when the front end stops
+ * @param drain how fast clients are disconnected when the front end stops
  */
 public record ImapConfig(
         InetAddress bindAddress,
@@ -42,7 +43,7 @@ public record ImapConfig(
         Timeouts timeouts,
         UploadConfig uploads,
         MessageLimitConfig messageLimits,
-        Duration drain) {
+        DrainConfig drain) {
 
     public ImapConfig {
         balancers = List.copyOf(balancers);

@@ -1,5 +1,6 @@
 package io.culver.imap;
 
+import io.culver.imap.limits.DrainConfig;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -47,7 +48,7 @@ class DisabledFeaturesTest {
                 Timeouts.STANDARD,
                 new UploadConfig(UploadConfig.STANDARD.message(), false),
                 MessageLimitConfig.UNLIMITED,
-                Duration.ZERO);
+                DrainConfig.AT_ONCE);
     }
 
     @BeforeEach

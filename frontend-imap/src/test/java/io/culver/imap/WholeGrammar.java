@@ -1,5 +1,6 @@
 package io.culver.imap;
 
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.host.CulverHost;
@@ -43,7 +44,7 @@ public final class WholeGrammar {
                     Timeouts.STANDARD,
                     UploadConfig.STANDARD,
                     new MessageLimitConfig(2, 0),
-                    Duration.ZERO);
+                    DrainConfig.AT_ONCE);
 
     private WholeGrammar() {}
 

@@ -1,5 +1,6 @@
 package io.culver.faults.storm;
 
+import io.culver.imap.limits.DrainConfig;
 import com.google.protobuf.ByteString;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
@@ -159,7 +160,7 @@ final class StormHost implements AutoCloseable {
                         Timeouts.STANDARD,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        Duration.ZERO),
+                        DrainConfig.AT_ONCE),
                 Nodes.one(channel),
                 () -> new OpId(UUID.randomUUID()),
                 Clock.systemUTC(),

@@ -306,9 +306,6 @@ public final class FrontendLimits {
     /** Results of a SORT that is kept up to date: each takes about 20 octets. */
     public static final int SORT_CONTEXT_RESULTS = 50_000;
 
-    /** The longest time between two clients that are disconnected when the server stops. */
-    public static final Duration DRAIN_STEP = Duration.ofMillis(100);
-
     /** How long the last commands may take when the server stops. */
     public static final Duration DRAIN = Duration.ofSeconds(10);
 

@@ -1,5 +1,6 @@
 package io.culver.imap.netty;
 
+import io.culver.imap.limits.DrainConfig;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.imap.admission.AdmissionControl;
@@ -68,12 +69,12 @@ public final class ImapServer implements AutoCloseable {
     private final EventLoopGroup eventLoops = new MultiThreadIoEventLoopGroup(ioHandler());
     private final ExecutorService sessionThreads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Channel> listening = new CopyOnWriteArrayList<>();
-    private final Duration drain;
+    private final DrainConfig drain;
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
 
     /**
      * @param balancers networks whose connections begin with a PROXY header
-     * @param drain the longest time over which clients are disconnected when the server stops
+     * @param drain how fast clients are disconnected when the server stops
      */
     public ImapServer(
             SessionContext sessions,
@@ -82,7 +83,7 @@ public final class ImapServer implements AutoCloseable {
             AdmissionControl admission,
             Timeouts timeouts,
             UploadConfig uploads,
-            Duration drain,
+            DrainConfig drain,
             Clock clock,
             MeterRegistry meters) {
         this.drain = drain;
@@ -204,10 +205,12 @@ public final class ImapServer implements AutoCloseable {
                         .collect(Collectors.partitioningBy(ImapConnection::isBusy));
         List<ImapConnection> all = new ArrayList<>(byBusy.getOrDefault(false, List.of()));
         all.addAll(byBusy.getOrDefault(true, List.of()));
-        long step =
-                Math.min(
-                        drain.toNanos() / Math.max(1, all.size()),
-                        FrontendLimits.DRAIN_STEP.toNanos());
+        if (drain.longest().isPositive() && drain.exceedsRate(all.size())) {
+            log.atWarn()
+                    .addKeyValue("connections", all.size())
+                    .log("Clients are disconnected faster than the rate; raise drain-seconds");
+        }
+        long step = drain.step(all.size()).toNanos();
         for (int i = 0; i < all.size(); i++) {
             ImapConnection client = all.get(i);
             var _ =
@@ -238,7 +241,7 @@ public final class ImapServer implements AutoCloseable {
         disconnectClients();
         connections
                 .newCloseFuture()
-                .awaitUninterruptibly(drain.plus(FrontendLimits.DRAIN).toMillis());
+                .awaitUninterruptibly(drain.longest().plus(FrontendLimits.DRAIN).toMillis());
         eventLoops
                 .shutdownGracefully(0, FrontendLimits.DRAIN.toMillis(), TimeUnit.MILLISECONDS)
                 .syncUninterruptibly();

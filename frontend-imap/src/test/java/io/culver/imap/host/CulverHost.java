@@ -1,5 +1,6 @@
 package io.culver.imap.host;
 
+import io.culver.imap.limits.DrainConfig;
 import com.google.protobuf.ByteString;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
@@ -213,7 +214,7 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                 timeouts,
                 uploads,
                 messageLimits,
-                Duration.ZERO);
+                DrainConfig.AT_ONCE);
     }
 
     /** Starts the search service, with the indexes that it had before. */

@@ -1,5 +1,6 @@
 package io.culver.imap.netty;
 
+import io.culver.imap.limits.DrainConfig;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,7 +84,7 @@ class FailedSessionTest {
                         Timeouts.STANDARD,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        Duration.ZERO);
+                        DrainConfig.AT_ONCE);
         return new ImapFrontend(
                 config,
                 Nodes.one(BROKEN),

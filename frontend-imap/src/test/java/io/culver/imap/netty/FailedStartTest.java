@@ -1,5 +1,6 @@
 package io.culver.imap.netty;
 
+import io.culver.imap.limits.DrainConfig;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -121,7 +122,7 @@ class FailedStartTest {
                         Timeouts.STANDARD,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        Duration.ZERO);
+                        DrainConfig.AT_ONCE);
         assertThrows(
                 UncheckedIOException.class,
                 () ->

@@ -1,5 +1,6 @@
 package io.culver.imap.netty;
 
+import io.culver.imap.limits.DrainConfig;
 import static io.culver.testkit.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -120,7 +121,7 @@ class ProxyProtocolTest {
                         timeouts,
                         UploadConfig.STANDARD,
                         MessageLimitConfig.UNLIMITED,
-                        Duration.ZERO));
+                        DrainConfig.AT_ONCE));
     }
 
     /** A connection of the balancer that begins with these octets. */

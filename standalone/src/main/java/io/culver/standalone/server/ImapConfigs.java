@@ -1,5 +1,6 @@
 package io.culver.standalone.server;
 
+import io.culver.imap.limits.DrainConfig;
 import static io.culver.standalone.config.NumberRange.atLeast;
 
 import io.culver.imap.ImapConfig;
@@ -69,8 +70,12 @@ final class ImapConfigs {
                 Timeouts.STANDARD,
                 uploads(limits.messageMebibytes(), settings.literalPlus()),
                 messageLimits(limits),
-                Duration.ofSeconds(
-                        atLeast(0, "culver.imap.drain-seconds", settings.drainSeconds())));
+                drain(settings));
+    }
+
+    private static DrainConfig drain(ImapSettings settings) {
+        return new DrainConfig(atLeast(1, "culver.imap.drain-per-second", settings.drainPerSecond()),
+            Duration.ofSeconds(atLeast(0, "culver.imap.drain-seconds", settings.drainSeconds())));
     }
 
     private static UploadConfig uploads(int mebibytes, boolean isLiteralPlus) {

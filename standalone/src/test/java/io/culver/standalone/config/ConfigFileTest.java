@@ -23,7 +23,7 @@ class ConfigFileTest {
               store: cassandra
               data: /srv
               warm-up: false
-              imap: {address: "::1", port: 1, tls-port: 2, certificate: c, key: k, certificates: d, insecure-plaintext-login: true, literal-plus: false, unauthenticate: false, i18nlevel: true, proxy-protocol-from: "::2", drain-seconds: 5}
+              imap: {address: "::1", port: 1, tls-port: 2, certificate: c, key: k, certificates: d, insecure-plaintext-login: true, literal-plus: false, unauthenticate: false, i18nlevel: true, proxy-protocol-from: "::2", drain-seconds: 5, drain-per-second: 7}
               lmtp:
                 enabled: true
                 address: l
@@ -78,7 +78,7 @@ class ConfigFileTest {
             assertEquals(new ServerSettings("all", "embedded", "data", true), settings.server());
             assertEquals(
                     new ImapSettings(
-                            "127.0.0.1", 1143, 1993, "", "", "", false, true, true, false, "", 10),
+                            "127.0.0.1", 1143, 1993, "", "", "", false, true, true, false, "", 10, 7),
                     settings.imap());
             assertEquals(
                     new LoginSettings("PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2", "", "", ""),
@@ -151,7 +151,7 @@ class ConfigFileTest {
                     new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
             assertEquals(
                     new ImapSettings(
-                            "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5),
+                            "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 50),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
             assertEquals(new SieveSettings(true, 25), settings.sieve());

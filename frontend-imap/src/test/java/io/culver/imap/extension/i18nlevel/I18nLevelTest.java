@@ -1,5 +1,6 @@
 package io.culver.imap.extension.i18nlevel;
 
+import io.culver.imap.limits.DrainConfig;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,7 @@ class I18nLevelTest {
                             Timeouts.STANDARD,
                             UploadConfig.STANDARD,
                             MessageLimitConfig.UNLIMITED,
-                            Duration.ZERO));
+                            DrainConfig.AT_ONCE));
 
     @TestFactory
     Stream<DynamicTest> comparesByCasemap() {
