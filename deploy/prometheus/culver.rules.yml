@@ -117,6 +117,13 @@ groups:
         annotations:
           summary: "{{ $value }} requests wait at {{ $labels.instance }}"
           runbook: docs/repair.md#long-queues
+      - alert: CulverLoginsRefused
+        expr: >-
+          increase(culver_limit_hits_total{limit="hashing-wait"}[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses logins: more passwords arrive than it can hash"
+          runbook: docs/repair.md#long-queues
       - alert: CulverNotificationsLate
         expr: >-
           culver_watch_lag_seconds_max > 5

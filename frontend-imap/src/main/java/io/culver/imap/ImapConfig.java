@@ -1,7 +1,7 @@
 package io.culver.imap;
 
-import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.admission.AdmissionConfig;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -9,7 +9,6 @@ import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.model.Network;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

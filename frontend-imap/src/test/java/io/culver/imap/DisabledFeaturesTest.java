@@ -1,18 +1,17 @@
 package io.culver.imap;
 
-import io.culver.imap.limits.DrainConfig;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.testkit.imap.ImapClient;
 import java.net.InetAddress;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

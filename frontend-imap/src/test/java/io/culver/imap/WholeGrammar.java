@@ -1,9 +1,9 @@
 package io.culver.imap;
 
-import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
@@ -22,7 +22,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

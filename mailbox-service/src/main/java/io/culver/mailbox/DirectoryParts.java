@@ -111,6 +111,7 @@ final class DirectoryParts implements AutoCloseable {
         var forms = new NameForms(node.config().defaultDomain());
         return new DirectoryGrpcService(
                 authenticator,
+                passwords,
                 logins,
                 grants,
                 node.clock(),

@@ -12,8 +12,7 @@ import java.util.random.RandomGenerator;
 /**
  * The settings of the mailbox service.
  *
- * @param hashingThreads threads for the passwords of logins: each takes a core and the hash memory
- *     while it works; further threads, a quarter as many, hash new passwords
+ * @param hashingThreads passwords that are hashed at a time: each takes a core and the hash memory
  * @param hashMemory the memory, and with it the time, that a password's hash takes
  * @param accountHeap heap for loaded accounts; sort keys may take half as much again
  * @param retention how long deleted mail can be restored
@@ -171,8 +170,8 @@ public record MailboxServiceConfig(
     }
 
     /**
-     * Settings that depend on this machine: a hashing thread per core, and a quarter of the heap
-     * for accounts.
+     * Settings that depend on this machine: half of the cores for hashing, and a quarter of the
+     * heap for accounts.
      */
     public static MailboxServiceConfig forThisMachine(
             Duration retention,
@@ -181,7 +180,7 @@ public record MailboxServiceConfig(
             QuotaLimits standardQuota) {
         Runtime machine = Runtime.getRuntime();
         return new MailboxServiceConfig(
-                machine.availableProcessors(),
+                Math.max(1, machine.availableProcessors() / 2),
                 new DataSize(machine.maxMemory() / 4),
                 retention,
                 sweptPerSecond,

@@ -1,10 +1,10 @@
 package io.culver.faults.storm;
 
-import io.culver.imap.limits.DrainConfig;
 import com.google.protobuf.ByteString;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
 import io.culver.imap.admission.AdmissionConfig;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;

@@ -27,8 +27,14 @@ final class GrantedLogin implements ClientInterceptor {
     private final Identity identity;
     private final LoginClient client;
     private final long began;
+    private final String key;
     private volatile byte[] token = {};
     private volatile long renewal;
+    private volatile ByteString reminder = ByteString.EMPTY;
+
+    /** The node that has this login's password in its cache; empty if that is unknown. */
+    private volatile String remindedNode = "";
+
     private volatile String session = "";
     private volatile String program;
     private volatile Optional<Consumer<SessionEndReason>> onEnd = Optional.empty();
@@ -36,9 +42,11 @@ final class GrantedLogin implements ClientInterceptor {
     /**
      * A login that has succeeded.
      *
+     * @param key by which it was routed, as the next login of its client will be
      * @param began when it was requested, as {@link System#nanoTime}
      */
-    GrantedLogin(Identity identity, LoginClient client, Grant grant, long began) {
+    GrantedLogin(Identity identity, LoginClient client, String key, Grant grant, long began) {
+        this.key = key;
         this.identity = identity;
         this.client = client;
         this.program = client.program();
@@ -49,11 +57,35 @@ final class GrantedLogin implements ClientInterceptor {
     /** Takes the next grant. It is renewed after a third of its time. */
     void renew(Grant grant) {
         token = grant.getToken().toByteArray();
+        if (!grant.getReminder().isEmpty()) {
+            reminder = grant.getReminder();
+        }
         renewal = System.nanoTime() + Duration.ofSeconds(grant.getSeconds()).toNanos() / 3;
     }
 
     boolean isDue() {
-        return System.nanoTime() - renewal >= 0;
+        return System.nanoTime() - renewal >= 0 || (remindedNode.isEmpty() && !reminder.isEmpty());
+    }
+
+    String key() {
+        return key;
+    }
+
+    ByteString reminder() {
+        return reminder;
+    }
+
+    void reminded(String node) {
+        remindedNode = node;
+    }
+
+    /**
+     * Makes a renewal due if this user's logins now go to a node that may not know the password.
+     */
+    void routedTo(String node) {
+        if (!node.equals(remindedNode)) {
+            remindedNode = "";
+        }
     }
 
     boolean hasGrant() {

@@ -13,11 +13,14 @@ import io.culver.proto.mailbox.v1.RenewResponse;
 import io.culver.proto.mailbox.v1.SessionPage;
 import io.culver.proto.mailbox.v1.SessionQuery;
 import io.culver.proto.routing.Nodes;
+import io.grpc.Channel;
 import io.grpc.stub.StreamObserver;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentNavigableMap;
@@ -28,6 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,6 +86,19 @@ final class GrantedLogins {
         this.interval = interval;
         this.onRenewal = onRenewal;
         this.meters = meters;
+        nodes.ring().listen(this::followNodesSoon);
+    }
+
+    private void followNodesSoon() {
+        try {
+            timer.execute(() -> open.values().forEach(it -> it.routedTo(nodeOf(it))));
+        } catch (RejectedExecutionException _) {
+            // The front end is shutting down.
+        }
+    }
+
+    private String nodeOf(GrantedLogin login) {
+        return nodes.ring().nodeOfKey(login.key()).orElse("");
     }
 
     /**
@@ -94,6 +112,7 @@ final class GrantedLogins {
             return UNKNOWN;
         }
         login.begin(session, onEnd);
+        login.reminded(nodeOf(login));
         long number = numbers.incrementAndGet();
         open.put(number, login);
         endIfRequested(login);
@@ -163,41 +182,68 @@ final class GrantedLogins {
         }
     }
 
+    /** Logins of one node, for one call. */
+    private record Batch(String node, List<GrantedLogin> logins) {}
+
+    /**
+     * Renews each grant at the node that gets its user's logins. That node thereby remembers the
+     * password, and reads once for the user's sessions at all front ends.
+     */
     private void renewDue() {
-        renew(open.values().stream().filter(GrantedLogin::isDue).toList());
+        List<Batch> batches = new ArrayList<>();
+        open.values().stream()
+                .filter(GrantedLogin::isDue)
+                .collect(Collectors.groupingBy(this::nodeOf))
+                .forEach((node, due) ->
+                        due.stream()
+                                .gather(Gatherers.windowFixed(FrontendLimits.RENEWED_GRANTS))
+                                .forEach(logins -> batches.add(new Batch(node, logins))));
+        renewNext(batches.iterator());
     }
 
-    /** Renews grants in batches. After a failure, the next check continues. */
-    private void renew(List<GrantedLogin> due) {
-        if (due.isEmpty()) {
+    /** If a node fails, any other one is tried; if that fails too, the next check continues. */
+    private void renewNext(Iterator<Batch> batches) {
+        if (!batches.hasNext()) {
             renewLater();
             return;
         }
-        List<GrantedLogin> batch =
-                due.subList(0, Math.min(due.size(), FrontendLimits.RENEWED_GRANTS));
+        Batch batch = batches.next();
+        Runnable next = () -> renewNext(batches);
+        Runnable elsewhere = () -> renew(batch.logins, nodes.any(), next, this::renewLater);
+        Runnable reminded =
+                () -> {
+                    batch.logins.forEach(
+                            it -> it.reminded(batch.node.equals(nodeOf(it)) ? batch.node : ""));
+                    next.run();
+                };
+        renew(batch.logins, nodes.ofKey(batch.logins.getFirst().key()), reminded, elsewhere);
+    }
+
+    private void renew(
+            List<GrantedLogin> logins, Channel node, Runnable onSuccess, Runnable onFailure) {
         var request = RenewRequest.newBuilder();
-        batch.forEach(login -> request.addTokens(login.token()));
-        DirectoryGrpc.newStub(nodes.any())
+        logins.forEach(login -> request.addTokens(login.token()).addReminders(login.reminder()));
+        DirectoryGrpc.newStub(node)
                 .withDeadlineAfter(CallLimits.CALL)
                 .renew(
                         request.build(),
                         new StreamObserver<>() {
                             @Override
                             public void onNext(RenewResponse response) {
-                                take(batch, response.getGrantsList());
+                                take(logins, response.getGrantsList());
                             }
 
                             @Override
                             public void onError(Throwable failure) {
                                 log.atDebug()
                                         .setCause(failure)
-                                        .log("Grants not renewed; the next check retries");
-                                renewLater();
+                                        .log("Grants not renewed; another call retries");
+                                onFailure.run();
                             }
 
                             @Override
                             public void onCompleted() {
-                                renew(due.subList(batch.size(), due.size()));
+                                onSuccess.run();
                             }
                         });
     }

@@ -53,13 +53,14 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
     public Account logIn(LoginRequest login) {
         long began = System.nanoTime();
         AuthenticateRequest request = LoginCodec.encode(login);
-        Channel node = nodes.ofKey(routingKey(request));
+        String key = routingKey(request);
+        Channel node = nodes.ofKey(key);
         AuthenticateResponse response =
                 calls.read(() ->
                         Calls.within(CallLimits.CALL, DirectoryGrpc.newBlockingStub(node))
                                 .authenticate(request));
         Identity identity = LoginCodec.decode(response, request);
-        var granted = new GrantedLogin(identity, login.client(), response.getGrant(), began);
+        var granted = new GrantedLogin(identity, login.client(), key, response.getGrant(), began);
         GrpcAccount own = open(granted, AccountView.own(AccountUse.own(identity.account())));
         return new JoinedAccount(own, view -> open(granted, view));
     }

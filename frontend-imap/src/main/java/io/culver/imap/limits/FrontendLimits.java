@@ -1,6 +1,7 @@
 package io.culver.imap.limits;
 
 import io.culver.model.DataSize;
+import io.culver.model.HeapShare;
 import java.time.Duration;
 
 /**
@@ -212,7 +213,7 @@ public final class FrontendLimits {
     public static final int SEARCHES_PER_USER = 2;
 
     /** Clients whose connections and users are counted: each takes up to 512 octets. */
-    public static final int REMEMBERED_CLIENTS = 20_000;
+    public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);
 
     /**
      * The deadline of a call that counts wrong passwords; after it, this front end counts by
@@ -238,8 +239,9 @@ public final class FrontendLimits {
     /** How long the users who log in from an address are remembered. */
     public static final Duration ADDRESS_MEMORY = Duration.ofDays(30);
 
-    /** The cache of FETCH: envelopes and structures of about 60,000 messages. */
-    public static final DataSize FETCH_CACHE = DataSize.ofMebibytes(64);
+    /** The cache of FETCH, 6 % of the heap: each MiB has about 1,000 envelopes and structures. */
+    public static final DataSize FETCH_CACHE =
+            new DataSize(HeapShare.OF_THIS_PROCESS.entries(6, 1));
 
     /** An item in that cache; larger ones are not cached. */
     public static final int FETCH_CACHE_ITEM = 64 * 1024;

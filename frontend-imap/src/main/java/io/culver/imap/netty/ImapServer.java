@@ -1,9 +1,9 @@
 package io.culver.imap.netty;
 
-import io.culver.imap.limits.DrainConfig;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import io.culver.imap.admission.AdmissionControl;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -36,7 +36,6 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -26,6 +26,9 @@ import java.util.Objects;
 /** Translates errors of the store into responses. RFC 5530 §3, RFC 9051 §7.1 */
 final class Refusals {
 
+    /** How mailbox nodes of all versions refuse a password that they cannot hash in time. */
+    private static final String TOO_MANY_LOGINS = "Too many logins at the moment";
+
     private Refusals() {}
 
     static Status byeAfter(SessionEndReason reason) {
@@ -47,7 +50,16 @@ final class Refusals {
     static Reply replyToLogin(MailException refusal) {
         return refusal.error() == MailError.AUTHENTICATION_FAILED
                 ? replyTo(refusal)
-                : Reply.no(UNAVAILABLE, "Temporarily unavailable");
+                : Reply.no(
+                        UNAVAILABLE,
+                        isFlood(refusal)
+                                ? TOO_MANY_LOGINS + "; try again in 30 seconds"
+                                : "Temporarily unavailable");
+    }
+
+    /** Other reasons, such as the outage of a directory, are not for clients without a login. */
+    private static boolean isFlood(MailException refusal) {
+        return reason(refusal).startsWith(TOO_MANY_LOGINS);
     }
 
     static Reply replyTo(MailException refusal) {

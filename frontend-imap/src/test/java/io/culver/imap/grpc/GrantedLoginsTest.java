@@ -103,6 +103,7 @@ class GrantedLoginsTest {
         return new GrantedLogin(
                 new Identity(ACCOUNT, new LoginName("ada"), credential),
                 new LoginClient(InetAddress.getLoopbackAddress(), "PLAIN", "", ""),
+                "ada",
                 grant(ByteString.copyFromUtf8(token)),
                 System.nanoTime());
     }

@@ -1,10 +1,10 @@
 package io.culver.imap.host;
 
-import io.culver.imap.limits.DrainConfig;
 import com.google.protobuf.ByteString;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
 import io.culver.imap.admission.AdmissionConfig;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -55,7 +55,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

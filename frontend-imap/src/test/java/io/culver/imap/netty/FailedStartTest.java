@@ -1,6 +1,5 @@
 package io.culver.imap.netty;
 
-import io.culver.imap.limits.DrainConfig;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -13,6 +12,7 @@ import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.ScratchCertificate;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -34,7 +34,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

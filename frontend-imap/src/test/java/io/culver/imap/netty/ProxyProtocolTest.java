@@ -1,6 +1,5 @@
 package io.culver.imap.netty;
 
-import io.culver.imap.limits.DrainConfig;
 import static io.culver.testkit.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -14,6 +13,7 @@ import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.RawTls;
 import io.culver.imap.host.ScratchCertificate;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;

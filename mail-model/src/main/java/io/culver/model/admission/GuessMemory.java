@@ -1,5 +1,6 @@
 package io.culver.model.admission;
 
+import io.culver.model.HeapShare;
 import io.culver.model.LoginName;
 import io.culver.model.admission.Guess.Outcome;
 import java.net.InetAddress;
@@ -29,13 +30,13 @@ public final class GuessMemory implements GuessCounts, HeldLogins.Register {
     private static final int GUESSES_AT_ONCE = 20;
 
     /** Pairs of a user and a network: each takes about 250 octets. */
-    private static final int KNOWN_DEVICES = 200_000;
+    private static final int KNOWN_DEVICES = HeapShare.OF_THIS_PROCESS.entries(4, 250);
 
     /** Pairs of a user and an address with wrong passwords: each takes up to 1 KiB. */
-    private static final int PLACES = 50_000;
+    private static final int PLACES = HeapShare.OF_THIS_PROCESS.entries(3, 1024);
 
     /** Users and addresses with wrong passwords: each takes about 200 octets. */
-    private static final int COUNTED = 50_000;
+    private static final int COUNTED = HeapShare.OF_THIS_PROCESS.entries(1, 200);
 
     private final Clock clock;
     private final Fingerprints fingerprints;

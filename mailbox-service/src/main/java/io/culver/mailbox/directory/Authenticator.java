@@ -22,7 +22,9 @@ import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,10 +77,20 @@ public final class Authenticator {
      * UNAVAILABLE} if there are too many logins, or the source that must decide does not respond.
      */
     public Identity authenticate(LoginRequest request) {
+        return authenticate(request, _ -> {});
+    }
+
+    /**
+     * As {@link #authenticate(LoginRequest)}.
+     *
+     * @param verified gets the value for {@link Passwords#remember(Octets)} if the login may be
+     *     repeated without a hash
+     */
+    public Identity authenticate(LoginRequest request, Consumer<Octets> verified) {
         Identity identity =
                 switch (request.credential()) {
                     case Credential.Password(LoginName user, Secret secret) ->
-                            authenticate(user, secret, request.client().address());
+                            authenticate(user, secret, request.client().address(), verified);
                     case Credential.ScramProof proof -> scram.end(proof);
                     case Credential.Token(Secret token) -> external.byToken(token);
                     case Credential.Certificate(List<Octets> chain) ->
@@ -112,7 +124,8 @@ public final class Authenticator {
         return acting;
     }
 
-    private Identity authenticate(LoginName login, Secret given, InetAddress client) {
+    private Identity authenticate(
+            LoginName login, Secret given, InetAddress client, Consumer<Octets> verified) {
         Optional<DirectoryEntry> entry = directory.find(login);
         AccountId account = entry.orElse(nobody).account();
         List<AccountCredential> own = further.stored().list(account);
@@ -125,7 +138,7 @@ public final class Authenticator {
         }
         SecondFactors.Check check = further.secondFactors().check(account, own, given);
         int position = order.position(login, client);
-        Identity identity = byPassword(login, entry, own, check, position);
+        Identity identity = byPassword(login, entry, own, check, position, verified);
         check.confirmation().run();
         if (!identity.account().equals(account)) {
             // Another source knows the account by a name that this directory does not have.
@@ -144,14 +157,16 @@ public final class Authenticator {
             Optional<DirectoryEntry> entry,
             List<AccountCredential> own,
             SecondFactors.Check check,
-            int position) {
+            int position,
+            Consumer<Octets> verified) {
         if (entry.filter(DirectoryEntry::hasPassword).isEmpty()) {
             Optional<Identity> other = external.byPassword(login, check.password());
             if (other.isPresent()) {
                 return other.get();
             }
         }
-        DirectoryEntry claimed = entry.orElse(nobody);
+        // With its own name, an unknown user shares no hash with others, which would be quicker.
+        DirectoryEntry claimed = entry.orElseGet(() -> nobody.with(login, Set.of()));
         Optional<PasswordHash> current =
                 check.isRequired()
                         ? passwords.verifyAfresh(claimed, check.password(), position)
@@ -166,6 +181,10 @@ public final class Authenticator {
             renew(entry.get(), current.get());
         }
         scram.learn(claimed.with(current.get()), own, check.password());
+        if (!check.isRequired()) {
+            verified.accept(
+                    VerifiedCredentials.keyOf(claimed.with(current.get()), check.password()));
+        }
         return identity;
     }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * 19 MiB.
  */
 final class HashingPool implements AutoCloseable {
+    private final Semaphore cores;
     private final int queue;
     private final Duration patience;
     private final ThreadPoolExecutor threads;
@@ -30,11 +32,13 @@ final class HashingPool implements AutoCloseable {
     /**
      * Creates a pool.
      *
+     * @param cores a permit is held while a task runs; pools share them
      * @param queue how many tasks may wait for a thread; beyond that, those with the last positions
      *     are refused
      * @param patience how long a task may wait for a thread
      */
-    HashingPool(int threadCount, int queue, Duration patience) {
+    HashingPool(int threadCount, Semaphore cores, int queue, Duration patience) {
+        this.cores = cores;
         this.queue = queue;
         this.patience = patience;
         threads =
@@ -48,8 +52,9 @@ final class HashingPool implements AutoCloseable {
     }
 
     /** A pool that refuses nothing, for callers that bound their own number and time. */
-    static HashingPool patient(int threadCount) {
-        return new HashingPool(threadCount, Integer.MAX_VALUE, Duration.ofMillis(Long.MAX_VALUE));
+    static HashingPool patient(int threadCount, Semaphore cores) {
+        return new HashingPool(
+                threadCount, cores, Integer.MAX_VALUE, Duration.ofMillis(Long.MAX_VALUE));
     }
 
     /** Work that waits for a thread, or runs. */
@@ -84,13 +89,34 @@ final class HashingPool implements AutoCloseable {
      * @param position tasks with a lower one are run first
      */
     <T> T run(int position, Callable<T> work) {
-        Task<T> task = new Task<>(work, position, arrivals.getAndIncrement());
+        Task<T> task = new Task<>(() -> onCore(work), position, arrivals.getAndIncrement());
         try {
             threads.execute(task);
             refuseTheLast();
-            return await(task);
+            awaitOrRefuse(task);
+            return result(task);
         } catch (RejectedExecutionException e) {
             throw stopping();
+        }
+    }
+
+    private <T> T onCore(Callable<T> work) throws Exception {
+        try {
+            cores.acquire();
+        } catch (InterruptedException _) {
+            throw stopping();
+        }
+        try {
+            return work.call();
+        } finally {
+            cores.release();
+        }
+    }
+
+    /** Waits for a task, and throws its refusal if it has one. */
+    static <T> T result(FutureTask<T> task) {
+        try {
+            return task.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.UNAVAILABLE, "Interrupted while hashing");
@@ -116,14 +142,18 @@ final class HashingPool implements AutoCloseable {
         }
     }
 
-    private <T> T await(FutureTask<T> task) throws InterruptedException, ExecutionException {
+    /** Refuses a task that does not start in time. One that has started does not take long. */
+    private void awaitOrRefuse(Task<?> task) {
         try {
-            return task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException e) {
+            var _ = task.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException _) {
             if (threads.remove(task)) {
-                throw busy();
+                task.refuse(busy());
             }
-            return task.get(); // it has started, and a hash does not take long
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (ExecutionException _) {
+            // The caller takes the result.
         }
     }
 

@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.PasswordHash;
 import io.culver.model.DataSize;
+import io.culver.model.HeapShare;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
@@ -13,7 +14,12 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Clock;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -40,6 +46,11 @@ public final class Passwords implements AutoCloseable {
     private final HashingPool logins;
     private final HashingPool newPasswords;
     private final VerifiedCredentials verified;
+
+    /** Verifications that wait or run, by their credential; each has a call that waits for it. */
+    private final Map<Octets, FutureTask<Optional<PasswordHash>>> underWay =
+            new ConcurrentHashMap<>();
+
     private final MeterRegistry meters;
     private final Timer hashing;
 
@@ -48,8 +59,8 @@ public final class Passwords implements AutoCloseable {
      *
      * @param random must be cryptographically secure
      * @param hashMemory the memory that one hash takes
-     * @param hashingThreads for logins, at most the number of cores; a quarter as many hash new
-     *     passwords, so that neither kind waits for the other
+     * @param hashingThreads hashes at a time; new passwords take turns with logins, so that neither
+     *     kind waits for the other's queue
      */
     public Passwords(
             Clock clock,
@@ -58,12 +69,14 @@ public final class Passwords implements AutoCloseable {
             int hashingThreads,
             MeterRegistry meters) {
         argon2 = new Argon2(random, hashMemory);
-        logins =
-                new HashingPool(
-                        hashingThreads, MailboxLimits.HASHING_QUEUE, MailboxLimits.HASHING_WAIT);
-        newPasswords = HashingPool.patient(Math.ceilDiv(hashingThreads, 4));
-        verified = new VerifiedCredentials(clock, random);
+        var cores = new Semaphore(hashingThreads, true);
+        int queue = hashingThreads * MailboxLimits.HASHING_QUEUE;
+        logins = new HashingPool(hashingThreads, cores, queue, MailboxLimits.HASHING_WAIT);
+        newPasswords = HashingPool.patient(Math.ceilDiv(hashingThreads, 4), cores);
+        verified = new VerifiedCredentials(clock, HeapShare.OF_THIS_PROCESS);
         this.meters = meters;
+        // An alarm on a counter misses the first refusals unless the counter exists before them.
+        var _ = meters.counter("culver_limit_hits_total", "limit", "hashing-wait");
         hashing = meters.timer("culver_password_hash_seconds");
         Gauge.builder("culver_password_waiting", logins, HashingPool::waiting).register(meters);
     }
@@ -109,10 +122,29 @@ public final class Passwords implements AutoCloseable {
         if (!isAcceptable(password)) {
             return Optional.empty();
         }
-        Octets credential = verified.keyOf(entry, password);
+        Octets credential = VerifiedCredentials.keyOf(entry, password);
         return verified.contains(credential)
                 ? Optional.of(entry.hash())
-                : logins.run(position, () -> verifyWithThread(entry, password, credential));
+                : verifyOnce(
+                        credential,
+                        () ->
+                                logins.run(
+                                        position,
+                                        () -> verifyWithThread(entry, password, credential)));
+    }
+
+    /**
+     * Clients open several connections at once: these share one hash and one place in the queue.
+     */
+    private Optional<PasswordHash> verifyOnce(
+            Octets credential, Callable<Optional<PasswordHash>> verification) {
+        var own = new FutureTask<>(verification);
+        FutureTask<Optional<PasswordHash>> shared = underWay.computeIfAbsent(credential, _ -> own);
+        if (shared.equals(own)) {
+            own.run();
+            underWay.remove(credential);
+        }
+        return HashingPool.result(shared);
     }
 
     /**
@@ -157,13 +189,20 @@ public final class Passwords implements AutoCloseable {
 
     /** Adds a password that was just set to the cache of verified ones. */
     void remember(DirectoryEntry entry, Secret password) {
-        verified.add(verified.keyOf(entry, password));
+        verified.add(VerifiedCredentials.keyOf(entry, password));
     }
 
     /**
-     * Checks the cache again: clients open several connections at once, and hashing for the first
-     * one often serves the others.
+     * Keeps a password in the cache while it has sessions.
+     *
+     * @param credential from {@link Authenticator}, at any node; never a value of a front end's
+     *     choice
      */
+    public void remember(Octets credential) {
+        verified.add(credential);
+    }
+
+    /** Checks the cache again, as the credential may have been added during the wait. */
     private Optional<PasswordHash> verifyWithThread(
             DirectoryEntry entry, Secret password, Octets credential) {
         if (verified.contains(credential)) {

@@ -5,37 +5,36 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.DirectoryEntry;
+import io.culver.model.HeapShare;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
 import java.util.concurrent.TimeUnit;
-import java.util.random.RandomGenerator;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Caches credentials that were verified recently, so that a client that reconnects costs no
- * hashing. An entry is an HMAC, with a key of this process, over login name, stored hash and
- * password: it is valid for one user only, and no longer once the password is changed.
+ * hashing. An entry is an HMAC over login name and password, whose key is the stored hash: it is
+ * the same at all nodes, valid for one user only, and no longer once the password is changed.
  */
 final class VerifiedCredentials {
     private static final String ALGORITHM = "HmacSHA256";
+    private static final int HEAP_PERCENT = 3;
+    private static final int ENTRY_OCTETS = 200;
 
-    private final SecretKeySpec key;
     private final Cache<Octets, Boolean> verified;
 
-    VerifiedCredentials(Clock clock, RandomGenerator random) {
-        byte[] octets = new byte[32];
-        random.nextBytes(octets);
-        key = new SecretKeySpec(octets, ALGORITHM);
+    VerifiedCredentials(Clock clock, HeapShare heap) {
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
         verified =
                 Caffeine.newBuilder()
-                        .maximumSize(MailboxLimits.VERIFIED_CREDENTIALS)
+                        .maximumSize(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))
                         .expireAfterWrite(MailboxLimits.VERIFIED_CREDENTIAL_AGE)
                         .ticker(ticker)
+                        .executor(Runnable::run)
                         .build();
     }
 
@@ -47,14 +46,13 @@ final class VerifiedCredentials {
         verified.put(credential, true);
     }
 
-    /** The cache key of a credential. Separators keep the parts distinct. */
-    Octets keyOf(DirectoryEntry entry, Secret password) {
+    /** The cache key of a credential. A separator keeps the parts distinct. */
+    static Octets keyOf(DirectoryEntry entry, Secret password) {
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
-            mac.init(key);
+            byte[] key = entry.hash().phc().getBytes(StandardCharsets.US_ASCII);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
             mac.update(entry.login().value().getBytes(StandardCharsets.UTF_8));
-            mac.update((byte) 0);
-            mac.update(entry.hash().phc().getBytes(StandardCharsets.US_ASCII));
             mac.update((byte) 0);
             return Octets.wrap(mac.doFinal(password.reveal()));
         } catch (GeneralSecurityException e) {

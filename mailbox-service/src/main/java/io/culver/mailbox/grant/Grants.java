@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.Grant;
 import io.culver.mailbox.store.GrantRecords;
 import io.culver.mailbox.store.SessionEnd;
 import io.culver.model.AccountId;
+import io.culver.model.HeapShare;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -17,12 +18,12 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,8 +38,8 @@ public final class Grants {
     /** How long a grant is valid unless it is renewed. */
     public static final Duration VALIDITY = Duration.ofMinutes(15);
 
-    /** Grants that have been checked: less than 1 KiB each. */
-    private static final int CHECKED = 20_000;
+    /** Grants that have been checked: less than 1 KiB each, in 2 % of the heap. */
+    private static final int CHECKED = HeapShare.OF_THIS_PROCESS.entries(2, 1024);
 
     private static final byte UNSIGNED = 0;
     private static final byte SIGNED = 1;
@@ -47,6 +48,7 @@ public final class Grants {
 
     private final GrantRecords records;
     private final GrantKeys keys;
+    private final SessionEnds sessionEnds;
     private final Clock clock;
     private final Cache<Octets, Grant> checked =
             Caffeine.newBuilder().maximumSize(CHECKED).expireAfterWrite(VALIDITY).build();
@@ -59,6 +61,7 @@ public final class Grants {
     public Grants(GrantRecords records, Clock clock, RandomGenerator random) {
         this.records = records;
         this.clock = clock;
+        this.sessionEnds = new SessionEnds(records, clock, HeapShare.OF_THIS_PROCESS);
         this.keys = new GrantKeys(records, clock, random);
     }
 
@@ -79,28 +82,40 @@ public final class Grants {
     }
 
     /**
+     * The next token of a login.
+     *
+     * @param due the time after which it must be renewed, so that an end is noticed in time
+     */
+    public record Renewed(Octets token, Duration due) {}
+
+    /**
      * Returns the next tokens of some logins, in the same order. Empty for a login whose sessions
      * had to end, whose credential has expired, or whose token is no longer valid.
      */
-    public List<Optional<Octets>> renew(List<Octets> tokens, String frontEnd) {
+    public List<Optional<Renewed>> renew(List<Octets> tokens, String frontEnd) {
         List<Optional<Grant>> grants = tokens.stream().map(it -> renewable(it, frontEnd)).toList();
-        Set<AccountId> accounts =
-                grants.stream()
-                        .flatMap(Optional::stream)
-                        .flatMap(it ->
-                                Stream.concat(
-                                        Stream.of(it.account()),
-                                        it.identity().actingAccount().stream()))
-                        .collect(Collectors.toSet());
-        List<SessionEnd> ends = records.sessionEnds(accounts);
-        Instant now = clock.instant();
-        Instant end = now.plus(VALIDITY);
+        Map<Grant, SessionEnds.Read> reads =
+                sessionEnds.newerThan(grants.stream().flatMap(Optional::stream).toList());
         return grants.stream()
-                .map(grant ->
-                        grant.filter(it -> !it.identity().isExpired(now))
-                                .filter(it -> ends.stream().noneMatch(known -> ends(known, it)))
-                                .map(it -> sign(it.until(end))))
+                .map(grant -> grant.flatMap(it -> renew(it, Objects.requireNonNull(reads.get(it)))))
                 .toList();
+    }
+
+    /** The grant's time counts from the read, as later ends are unknown. */
+    private Optional<Renewed> renew(Grant grant, SessionEnds.Read read) {
+        Instant now = clock.instant();
+        if (grant.identity().isExpired(now)
+                || read.ends().stream().anyMatch(it -> ends(it, grant))) {
+            return Optional.empty();
+        }
+        Octets token = sign(grant.until(read.time().plus(VALIDITY)));
+        return Optional.of(
+                new Renewed(token, Duration.between(now, read.time().plus(SessionEnds.AGE))));
+    }
+
+    /** Encrypts with the keys of these grants. */
+    public Reminders reminders() {
+        return new Reminders(keys);
     }
 
     private Optional<Grant> renewable(Octets token, String frontEnd) {
@@ -129,7 +144,7 @@ public final class Grants {
      * @param credential ends only logins with it, or {@link SessionEnd#ALL}
      */
     public void end(AccountId account, String credential) {
-        records.add(new SessionEnd(account, credential, Instant.ofEpochMilli(clock.millis())));
+        sessionEnds.add(new SessionEnd(account, credential, Instant.ofEpochMilli(clock.millis())));
     }
 
     /** Deletes what is stored about the end of logins whose grants are no longer valid. */

@@ -1,7 +1,9 @@
 package io.culver.mailbox.grpc;
 
+import com.google.protobuf.ByteString;
 import io.culver.mailbox.directory.Accounts;
 import io.culver.mailbox.directory.Authenticator;
+import io.culver.mailbox.directory.Passwords;
 import io.culver.mailbox.directory.Recipient;
 import io.culver.mailbox.directory.Recipients;
 import io.culver.mailbox.domain.Grant.Right;
@@ -32,14 +34,18 @@ import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.RenewResponse;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** The gRPC service {@code culver.mailbox.v1.Directory}. */
 public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase {
     private final Authenticator authenticator;
+    private final Passwords passwords;
     private final LoginHistory logins;
     private final Grants grants;
     private final Clock clock;
@@ -50,6 +56,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
 
     public DirectoryGrpcService(
             Authenticator authenticator,
+            Passwords passwords,
             LoginHistory logins,
             Grants grants,
             Clock clock,
@@ -58,6 +65,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             Recipients recipients,
             Streaming streaming) {
         this.authenticator = authenticator;
+        this.passwords = passwords;
         this.logins = logins;
         this.grants = grants;
         this.clock = clock;
@@ -71,7 +79,11 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     public void authenticate(
             AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
         Instant began = clock.instant(); // a change of the password after this ends the session
-        Identity identity = logins.record(LoginCodec.decode(request), authenticator::authenticate);
+        List<Octets> verified = new ArrayList<>(1);
+        Identity identity =
+                logins.record(
+                        LoginCodec.decode(request),
+                        it -> authenticator.authenticate(it, verified::add));
         String session = LogFacts.current().values().getOrDefault(LogFacts.SESSION, "");
         Octets token =
                 grants.issue(
@@ -80,8 +92,8 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                         began,
                         session,
                         CallingFrontEnd.current().certified());
-        Unary.answer(
-                response, LoginCodec.encode(identity).toBuilder().setGrant(encode(token)).build());
+        Grant grant = encode(token, Grants.VALIDITY, verified.stream().findFirst());
+        Unary.answer(response, LoginCodec.encode(identity).toBuilder().setGrant(grant).build());
     }
 
     @Override
@@ -90,21 +102,36 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             throw new MailException(MailError.INVALID, "Too many grants");
         }
         String frontEnd = CallingFrontEnd.current().certified();
-        var renewed = RenewResponse.newBuilder();
         List<Octets> tokens = request.getTokensList().stream().map(OctetsCodec::decode).toList();
-        grants.renew(tokens, frontEnd)
-                .forEach(it ->
-                        renewed.addGrants(
-                                it.map(DirectoryGrpcService::encode)
-                                        .orElse(Grant.getDefaultInstance())));
+        var renewed = RenewResponse.newBuilder();
+        for (Optional<Grants.Renewed> next : grants.renew(tokens, frontEnd)) {
+            int index = renewed.getGrantsCount();
+            ByteString reminder =
+                    index < request.getRemindersCount()
+                            ? request.getReminders(index)
+                            : ByteString.EMPTY;
+            renewed.addGrants(
+                    next.map(it -> renew(it, reminder)).orElse(Grant.getDefaultInstance()));
+        }
         Unary.answer(response, renewed.build());
     }
 
-    private static Grant encode(Octets token) {
-        return Grant.newBuilder()
-                .setToken(OctetsCodec.encode(token))
-                .setSeconds((int) Grants.VALIDITY.toSeconds())
-                .build();
+    private Grant renew(Grants.Renewed next, ByteString reminder) {
+        Optional<Octets> verified = grants.reminders().open(OctetsCodec.decode(reminder));
+        verified.ifPresent(passwords::remember);
+        Duration validity = next.due().isNegative() ? Duration.ZERO : next.due().multipliedBy(3);
+        return encode(next.token(), validity, verified);
+    }
+
+    private Grant encode(Octets token, Duration validity, Optional<Octets> verified) {
+        var grant =
+                Grant.newBuilder()
+                        .setToken(OctetsCodec.encode(token))
+                        .setSeconds((int) Math.ceilDiv(validity.toMillis(), 1000));
+        verified.map(grants.reminders()::seal)
+                .map(OctetsCodec::encode)
+                .ifPresent(grant::setReminder);
+        return grant.build();
     }
 
     @Override

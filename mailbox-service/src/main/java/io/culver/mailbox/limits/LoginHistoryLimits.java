@@ -1,5 +1,6 @@
 package io.culver.mailbox.limits;
 
+import io.culver.model.HeapShare;
 import java.time.Duration;
 
 /** The bounds of login histories, with their reasons. */
@@ -19,8 +20,8 @@ public final class LoginHistoryLimits {
     /** How long repeated logins are counted in memory before they are written. */
     public static final Duration LOGINS_COUNTED = Duration.ofHours(1);
 
-    /** Clients whose repeated logins are counted: about 500 octets of heap each. */
-    public static final int COUNTED_LOGINS = 50_000;
+    /** Clients whose repeated logins are counted: about 500 octets each, in 3 % of the heap. */
+    public static final int COUNTED_LOGINS = HeapShare.OF_THIS_PROCESS.entries(3, 500);
 
     /**
      * Failed logins from unknown networks within a day: with this many, a login from a new network

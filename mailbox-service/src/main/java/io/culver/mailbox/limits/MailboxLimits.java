@@ -371,11 +371,14 @@ public final class MailboxLimits {
     /** Longest password that is hashed: the time for it is linear in the length. RFC 8265 §4.1 */
     public static final int PASSWORD_OCTETS = 1_024;
 
-    /** Logins that wait for a hashing thread. */
+    /** Logins that wait for each hashing thread: five seconds of work. */
     public static final int HASHING_QUEUE = 64;
 
-    /** How long a login waits for a hashing thread before it is refused. */
-    public static final Duration HASHING_WAIT = Duration.ofSeconds(2);
+    /**
+     * How long a login waits for a hashing thread before it is refused; below the deadline of its
+     * call.
+     */
+    public static final Duration HASHING_WAIT = Duration.ofSeconds(7);
 
     /**
      * The iterations of PBKDF2 for SCRAM. Each login costs the client as many: about a tenth of a
@@ -383,10 +386,7 @@ public final class MailboxLimits {
      */
     public static final int SCRAM_ITERATIONS = 15_000;
 
-    /** Verified credentials that are cached: mail clients reconnect often. */
-    public static final int VERIFIED_CREDENTIALS = 100_000;
-
-    /** How long verified credentials are cached. */
+    /** How long verified credentials are cached after the last renewal of a session. */
     public static final Duration VERIFIED_CREDENTIAL_AGE = Duration.ofMinutes(10);
 
     /** Grants that one call renews: each is a small read of the store. */

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.RepeatedTest;
 
 /**
@@ -37,7 +38,7 @@ class HashingPoolTest {
 
     @RepeatedTest(100) // the logins race each other
     void checksKnownDevicesFirstInAFlood() throws InterruptedException {
-        try (var pool = new HashingPool(1, QUEUE, Duration.ofMinutes(1))) {
+        try (var pool = new HashingPool(1, new Semaphore(1), QUEUE, Duration.ofMinutes(1))) {
             var isRunning = new CountDownLatch(1);
             var mayEnd = new CountDownLatch(1);
             logins.add(

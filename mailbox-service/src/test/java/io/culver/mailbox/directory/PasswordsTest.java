@@ -7,11 +7,14 @@ import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.PasswordHash;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
+import io.culver.model.HeapShare;
 import io.culver.model.LoginName;
 import io.culver.model.NewAccount.Credential;
+import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Passwords as people type them on different machines. RFC 8265 §4.2 */
 class PasswordsTest {
+    private static final DataSize SMALL = DataSize.ofKibibytes(8);
+
     private final Passwords passwords =
             new Passwords(
                     Clock.systemUTC(),
@@ -77,25 +83,72 @@ class PasswordsTest {
         assertEquals(false, isRight(entry, Secret.of("Gr\u00FC\u00DFe")));
     }
 
-    /** Operators can add and lock out users while a flood of logins waits. */
     @Test
-    void hashesNewPasswordsWhileLoginsWait() throws InterruptedException {
-        DirectoryEntry entry = entry(passwords.hash(Secret.of("secret")));
+    void newPasswordsTakeNoFurtherCore() throws Exception {
+        DirectoryEntry entry = entry(new Argon2(new Random(2), SMALL).hash(Secret.of("secret")));
         var clock = new StoppingClock();
         var meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
-        try (var busy =
-                new Passwords(
-                        Clock.systemUTC(), new Random(3), DataSize.ofMebibytes(19), 1, meters)) {
-            Thread login =
-                    Thread.ofVirtual().start(() -> busy.verify(entry, Secret.of("secret"), 0));
+        try (var busy = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+            var first = begin(() -> busy.verify(entry, Secret.of("secret"), 0));
             clock.isRead.await();
-
-            PasswordHash hash = busy.hash(Secret.of("new"));
-
-            assertEquals(true, isRight(entry(hash), Secret.of("new")));
+            var hashed =
+                    begin(() ->
+                            busy.deriveForNew(meters.timer("culver_password_hash_seconds")::count));
             clock.mayContinue.countDown();
-            login.join();
+
+            assertEquals(1, hashed.get());
+            assertEquals(true, first.get().isPresent());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"secret, true", "wrong, false"})
+    void loginsWithTheSamePasswordShareOneHash(String typed, boolean isRight) throws Exception {
+        DirectoryEntry entry = entry(new Argon2(new Random(2), SMALL).hash(Secret.of("secret")));
+        var clock = new StoppingClock();
+        var meters = new SimpleMeterRegistry(SimpleConfig.DEFAULT, clock);
+        List<Future<Boolean>> logins = new ArrayList<>();
+        try (var busy = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+            for (int i = 0; i < 200; i++) {
+                logins.add(begin(() -> busy.verify(entry, Secret.of(typed), 0).isPresent()));
+            }
+            clock.mayContinue.countDown();
+
+            for (Future<Boolean> login : logins) {
+                assertEquals(isRight, login.get());
+            }
+            assertEquals(1, meters.timer("culver_password_hash_seconds").count());
+        }
+    }
+
+    @Test
+    void acceptsWithoutAHashWhatAnotherNodeVerifiedUntilThePasswordChanges() {
+        var argon2 = new Argon2(new Random(2), SMALL);
+        DirectoryEntry entry = entry(argon2.hash(Secret.of("secret")));
+        var meters = new SimpleMeterRegistry();
+        try (var node = new Passwords(Clock.systemUTC(), new Random(3), SMALL, 1, meters)) {
+            node.remember(VerifiedCredentials.keyOf(entry, Secret.of("secret")));
+
+            assertEquals(true, node.verify(entry, Secret.of("secret"), 0).isPresent());
+            assertEquals(0, meters.timer("culver_password_hash_seconds").count());
+            DirectoryEntry changed = entry.with(argon2.hash(Secret.of("new")));
+            assertEquals(false, node.verify(changed, Secret.of("secret"), 0).isPresent());
+        }
+    }
+
+    @Test
+    void remembersNoMorePasswordsThanItsShareOfTheHeapHolds() {
+        var cache =
+                new VerifiedCredentials(
+                        Clock.systemUTC(), new HeapShare(DataSize.ofMebibytes(256)));
+        List<Octets> all =
+                IntStream.range(0, 200_000)
+                        .mapToObj(it -> Octets.wrap(ByteBuffer.allocate(32).putInt(it).array()))
+                        .toList();
+
+        all.forEach(cache::add);
+
+        assertEquals(40_265, all.stream().filter(cache::contains).count());
     }
 
     @Test
@@ -128,7 +181,9 @@ class PasswordsTest {
     private static <T> Future<T> begin(Callable<T> work) {
         var task = new FutureTask<>(work);
         Thread thread = Thread.startVirtualThread(task);
-        while (thread.isAlive() && thread.getState() != Thread.State.TIMED_WAITING) {
+        while (thread.isAlive()
+                && thread.getState() != Thread.State.TIMED_WAITING
+                && thread.getState() != Thread.State.WAITING) {
             LockSupport.parkNanos(10_000);
         }
         return task;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.Grant.Right;
 import io.culver.mailbox.store.GrantRecords;
+import io.culver.mailbox.store.SessionEnd;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -14,6 +15,8 @@ import io.culver.model.Octets;
 import io.culver.model.login.Identity;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +72,65 @@ class GrantsTest {
         assertEquals(USER, other.check(issue(grants), FRONT_END).identity());
     }
 
+    /** Sessions at four front ends, which began a minute apart. */
+    @Test
+    void oneReadServesAllSessionsOfAnAccountAndDelaysNoEnd() {
+        List<Octets> tokens = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            tokens.add(issue(grants));
+            clock.advance(Duration.ofMinutes(1));
+        }
+        clock.advance(Duration.ofMinutes(1));
+        Instant read = clock.instant();
+
+        for (int i = 0; i < 4; i++) {
+            Grants.Renewed next =
+                    grants.renew(List.of(tokens.get(i)), FRONT_END).getFirst().orElseThrow();
+            assertEquals(Duration.ofMinutes(5 - i), next.due());
+            assertEquals(read.plus(Grants.VALIDITY), grants.check(next.token(), FRONT_END).end());
+            tokens.set(i, next.token());
+            clock.advance(Duration.ofMinutes(1));
+        }
+        new Grants(records, clock, new Random(2)).end(USER.account(), SessionEnd.ALL);
+
+        tokens.forEach(it -> assertTrue(renew(it).isEmpty()));
+    }
+
+    @Test
+    void otherNodesReadAReminderUnlessItWasChanged() {
+        Octets credential = Octets.wrap(new byte[32]);
+        byte[] reminder = grants.reminders().seal(credential).toArray();
+        Reminders other = new Grants(records, clock, new Random(2)).reminders();
+
+        assertEquals(Optional.of(credential), other.open(Octets.wrap(reminder.clone())));
+        reminder[20]++;
+        assertEquals(Optional.empty(), other.open(Octets.wrap(reminder)));
+    }
+
+    @Test
+    void endsWithTheAccountThatActs() {
+        var acting =
+                new Identity(
+                        new AccountId(new UUID(3, 4)), new LoginName("backup"), Identity.PASSWORD);
+        Octets token =
+                grants.issue(
+                        acting.actingFor(USER),
+                        EnumSet.allOf(Right.class),
+                        clock.instant(),
+                        "session",
+                        FRONT_END);
+        Octets second = renew(token).orElseThrow();
+
+        grants.end(acting.account(), SessionEnd.ALL);
+
+        assertTrue(renew(second).isEmpty());
+    }
+
     private Octets issue(Grants node) {
         return node.issue(USER, EnumSet.allOf(Right.class), clock.instant(), "session", FRONT_END);
     }
 
     private Optional<Octets> renew(Octets token) {
-        return grants.renew(List.of(token), FRONT_END).getFirst();
+        return grants.renew(List.of(token), FRONT_END).getFirst().map(Grants.Renewed::token);
     }
 }

@@ -20,6 +20,7 @@ import io.culver.proto.mailbox.v1.ListAccountsResponse;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.model.v1.ModelProto;
@@ -172,6 +173,37 @@ class DirectoryTest {
 
         assertEquals(Map.of("OK", MailboxLimits.HASHING_QUEUE / 2L), results);
         assertEquals(before + 1, hashings());
+    }
+
+    @Test
+    void anotherNodeNeedsNoHashOnceItHasRenewedASession(@TempDir Path other) throws IOException {
+        delete("ada@example.org"); // each node adds this account
+        var _ = running.addAccount("eve@example.org", "secret");
+        var login =
+                AuthenticateRequest.newBuilder()
+                        .setLogin("eve@example.org")
+                        .setPassword(ByteString.copyFromUtf8("secret"))
+                        .build();
+        var grant = running.directory().authenticate(login).getGrant();
+        try (var node = new RunningService(other, running.store)) {
+            var hashes = node.meters.timer("culver_password_hash_seconds");
+            long before = hashes.count();
+
+            var _ =
+                    node.directory()
+                            .renew(
+                                    RenewRequest.newBuilder()
+                                            .addTokens(grant.getToken())
+                                            .addReminders(grant.getReminder())
+                                            .build());
+            var _ = node.directory().authenticate(login);
+
+            assertEquals(before, hashes.count());
+            setPassword("eve@example.org", "other");
+            assertEquals(
+                    MailError.AUTHENTICATION_FAILED,
+                    refusal(() -> node.directory().authenticate(login)));
+        }
     }
 
     @Test

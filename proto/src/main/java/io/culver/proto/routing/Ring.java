@@ -31,6 +31,11 @@ public final class Ring {
         return Rendezvous.first(ready, Nodes.key(account));
     }
 
+    /** The node that gets the calls of {@link Nodes#ofKey}; empty if no node is ready. */
+    public Optional<String> nodeOfKey(String key) {
+        return Rendezvous.first(ready, key);
+    }
+
     /** The one of these nodes that owns a key, for work that only some nodes do. */
     public static Optional<String> nodeAmong(Set<String> nodes, String key) {
         return Rendezvous.first(nodes, key);

@@ -18,4 +18,4 @@ public record ImapSettings(
         @Property(name = "culver.imap.i18nlevel") boolean i18nLevel,
         @Property(name = "culver.imap.proxy-protocol-from") String proxyProtocolFrom,
         @Property(name = "culver.imap.drain-seconds") int drainSeconds,
-@Property(name = "culver.imap.drain-per-second") int drainPerSecond) {}
+        @Property(name = "culver.imap.drain-per-second") int drainPerSecond) {}

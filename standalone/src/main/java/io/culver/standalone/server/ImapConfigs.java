@@ -1,10 +1,10 @@
 package io.culver.standalone.server;
 
-import io.culver.imap.limits.DrainConfig;
 import static io.culver.standalone.config.NumberRange.atLeast;
 
 import io.culver.imap.ImapConfig;
 import io.culver.imap.admission.AdmissionConfig;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -74,8 +74,10 @@ final class ImapConfigs {
     }
 
     private static DrainConfig drain(ImapSettings settings) {
-        return new DrainConfig(atLeast(1, "culver.imap.drain-per-second", settings.drainPerSecond()),
-            Duration.ofSeconds(atLeast(0, "culver.imap.drain-seconds", settings.drainSeconds())));
+        return new DrainConfig(
+                atLeast(1, "culver.imap.drain-per-second", settings.drainPerSecond()),
+                Duration.ofSeconds(
+                        atLeast(0, "culver.imap.drain-seconds", settings.drainSeconds())));
     }
 
     private static UploadConfig uploads(int mebibytes, boolean isLiteralPlus) {

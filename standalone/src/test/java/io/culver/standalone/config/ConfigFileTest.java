@@ -16,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Every key has a default and can be set. Unknown keys and wrong values are refused. */
 class ConfigFileTest {
+    private static final ImapSettings DEFAULT_IMAP =
+            new ImapSettings(
+                    "127.0.0.1", 1143, 1993, "", "", "", false, true, true, false, "", 10, 50);
+
     private static final String ALL =
             """
             culver:
@@ -76,10 +80,7 @@ class ConfigFileTest {
     void defaultsBind() {
         try (Settings settings = Settings.of(Map.of())) {
             assertEquals(new ServerSettings("all", "embedded", "data", true), settings.server());
-            assertEquals(
-                    new ImapSettings(
-                            "127.0.0.1", 1143, 1993, "", "", "", false, true, true, false, "", 10, 7),
-                    settings.imap());
+            assertEquals(DEFAULT_IMAP, settings.imap());
             assertEquals(
                     new LoginSettings("PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2", "", "", ""),
                     settings.login());
@@ -151,7 +152,7 @@ class ConfigFileTest {
                     new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
             assertEquals(
                     new ImapSettings(
-                            "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 50),
+                            "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
             assertEquals(new SieveSettings(true, 25), settings.sieve());

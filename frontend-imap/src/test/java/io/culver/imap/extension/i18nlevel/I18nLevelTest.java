@@ -1,12 +1,12 @@
 package io.culver.imap.extension.i18nlevel;
 
-import io.culver.imap.limits.DrainConfig;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.ImapConfig;
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
@@ -15,7 +15,6 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.transcript.Transcripts;
 import java.net.InetAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -7,7 +7,9 @@ import io.culver.mailbox.store.SessionEnd;
 import io.culver.model.AccountId;
 import java.util.Collection;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Gatherers;
 
 /**
  * Table {@code session_end}: one partition per account. The time is part of the key, so that
@@ -26,7 +28,7 @@ final class SessionEndTable {
             """;
     private static final String SELECT =
             """
-            SELECT account_id, ended_at, credential FROM session_end WHERE account_id = :account
+            SELECT account_id, ended_at, credential FROM session_end WHERE account_id IN :accounts
             """;
     private static final String LIST =
             """
@@ -34,6 +36,9 @@ final class SessionEndTable {
             """;
 
     private static final int PAGE_ROWS = 500;
+
+    /** Partitions of one statement. Nearly all are empty, which replicas know from memory. */
+    private static final int ACCOUNTS = 20;
 
     private final CqlClient client;
     private final PreparedStatement insert;
@@ -70,7 +75,12 @@ final class SessionEndTable {
     List<SessionEnd> select(Collection<AccountId> accounts) {
         List<BoundStatement> statements =
                 accounts.stream()
-                        .map(it -> select.bind().setUuid("account", it.value()).setIdempotent(true))
+                        .map(AccountId::value)
+                        .gather(Gatherers.windowFixed(ACCOUNTS))
+                        .map(ids ->
+                                select.bind()
+                                        .setList("accounts", ids, UUID.class)
+                                        .setIdempotent(true))
                         .toList();
         return client.all(statements).stream().map(SessionEndTable::end).toList();
     }
