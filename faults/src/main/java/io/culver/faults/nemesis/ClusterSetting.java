@@ -18,6 +18,9 @@ public record ClusterSetting(
     /** A small provider's cluster. */
     public static final ClusterSetting FULL = new ClusterSetting(3, 2, 2, 2, true);
 
+    /** The fewest processes that still serve while a mailbox node restarts. */
+    static final ClusterSetting SMALL = new ClusterSetting(3, 2, 1, 1, false);
+
     boolean isEmbedded() {
         return cassandras == 0;
     }

@@ -10,6 +10,7 @@ import static io.culver.faults.nemesis.Requirement.LOOP_DEVICES;
 import static io.culver.faults.nemesis.Requirement.MAILBOXES;
 import static io.culver.faults.nemesis.Requirement.MEMORY_GROUPS;
 import static io.culver.faults.nemesis.Requirement.MOUNTS;
+import static io.culver.faults.nemesis.Requirement.RING;
 import static io.culver.faults.nemesis.Requirement.SEARCHES;
 import static io.culver.faults.nemesis.Requirement.SOCKETS;
 
@@ -76,7 +77,11 @@ public enum Fault {
     F33("all streams of changes reset each second", LinkFaults::streamsReset, MAILBOXES, SOCKETS),
     F37("processes that do not agree on the ring", RoutingDisagreement::differentRings, MAILBOXES),
     F43("a power cut", EmbeddedFaults::powerCut, EMBEDDED, LOOP_DEVICES),
-    F44("a bit flips in the write-ahead log", EmbeddedFaults::damagedLog, EMBEDDED);
+    F44("a bit flips in the write-ahead log", EmbeddedFaults::damagedLog, EMBEDDED),
+    F45("a Cassandra node joins", RingChanges::join, RING),
+    F46("a dead Cassandra node is replaced", RingChanges::replace, RING),
+    F47("all Cassandra nodes are repaired", RingChanges::repair, RING),
+    F48("a Cassandra node leaves", RingChanges::leave, RING);
 
     private final String what;
     private final Injection injection;

@@ -7,11 +7,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 
 /**
- * What an injection works with: the cluster, the fault's duration, and a source of randomness.
+ * What an injection works with: the cluster, the fault's duration, randomness, and the load.
  *
  * @param length how long a process stays paused, disconnected or dead
  */
-record FaultContext(StormCluster cluster, Duration length, RandomGenerator random) {
+record FaultContext(StormCluster cluster, Duration length, RandomGenerator random, Load load) {
 
     <T> T any(List<T> items) {
         return items.get(random.nextInt(items.size()));

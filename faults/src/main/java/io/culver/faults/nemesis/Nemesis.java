@@ -30,7 +30,11 @@ public final class Nemesis {
             RandomGenerator random,
             StormClock clock,
             Consumer<Event> history) {
-        this.context = new FaultContext(cluster, length, random);
+        this(new FaultContext(cluster, length, random, Load.NONE), clock, history);
+    }
+
+    Nemesis(FaultContext context, StormClock clock, Consumer<Event> history) {
+        this.context = context;
         this.clock = clock;
         this.history = history;
     }

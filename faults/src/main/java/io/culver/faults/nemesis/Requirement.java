@@ -15,6 +15,8 @@ enum Requirement {
     CASSANDRA("--cassandra 1 or more", it -> it.cassandras() > 0),
     CASSANDRAS("--cassandra 2 or more", it -> it.cassandras() > 1),
     CASSANDRA_TRIPLE("--cassandra 3 or more", it -> it.cassandras() > 2),
+    /** Nodes that can join and leave, with a majority left while one is dead. */
+    RING("--cassandra 3 or more", it -> it.cassandras() > 2),
     FIREWALL("root and iptables", _ -> isRoot() && isThere("iptables")),
     SOCKETS("root and ss of iproute2", _ -> isRoot() && isThere("ss")),
     MOUNTS("root, to mount a tmpfs", _ -> isRoot() && isThere("mount")),

@@ -9,8 +9,6 @@ import io.culver.testkit.ClassArchive;
 import io.culver.testkit.Compilers;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
-import io.culver.testkit.cassandra.CommitLogSync;
-import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.disk.PowerCutDisk;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -21,7 +19,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,30 +42,11 @@ public final class StormCluster implements AutoCloseable {
      */
     static final Duration HINT_WINDOW = Duration.ofSeconds(10);
 
-    /**
-     * Cassandra's production timeouts instead of those for tests on a busy machine. A node that
-     * detects damage stops serving.
-     */
-    private static final Map<String, String> CASSANDRA =
-            Map.of(
-                    "max_hint_window",
-                    HINT_WINDOW.toSeconds() + "s",
-                    "read_request_timeout",
-                    "5s",
-                    "write_request_timeout",
-                    "2s",
-                    "cas_contention_timeout",
-                    "1800ms",
-                    "disk_failure_policy",
-                    "stop_paranoid",
-                    "commit_failure_policy",
-                    "stop");
-
     private final ClusterSetting setting;
     private final Path folder;
     private final Set<Fault> faults;
     private final Map<String, Path> checkouts;
-    private final List<CassandraProcess> cassandras = new ArrayList<>();
+    private final StormRing ring;
 
     /**
      * Options of all JVMs. Only C1 is enabled: for processes that are killed often, C2 costs more
@@ -76,7 +54,6 @@ public final class StormCluster implements AutoCloseable {
      */
     private final List<String> options = new ArrayList<>(List.of(Compilers.OPTION));
 
-    private final List<LibcFaults> libcFaults = new ArrayList<>();
     private final List<ClusterProcess> mailboxes = new ArrayList<>();
     private final List<ClusterProcess> searches = new ArrayList<>();
     private final List<ClusterProcess> frontends = new ArrayList<>();
@@ -96,6 +73,12 @@ public final class StormCluster implements AutoCloseable {
         this.folder = folder;
         this.faults = Set.copyOf(faults);
         this.checkouts = Map.copyOf(checkouts);
+        this.ring =
+                new StormRing(
+                        folder,
+                        setting.cassandras(),
+                        anyNeeds(Requirement.RING),
+                        anyNeeds(Requirement.COMPILER));
     }
 
     /**
@@ -142,8 +125,7 @@ public final class StormCluster implements AutoCloseable {
             frontends.add(member("all", 0));
         } else {
             options.add(ClassArchive.make(Culver.class, folder)); // speeds up the many starts
-            prepareLibcFaults(setting.cassandras());
-            cassandras.addAll(CassandraNode.ring(setting.cassandras(), this::node));
+            ring.start();
             add(mailboxes, "mailbox", setting.mailboxes());
             startOneAfterTheOther(mailboxes); // the first node creates the schema
             add(searches, "search", setting.searches());
@@ -167,26 +149,8 @@ public final class StormCluster implements AutoCloseable {
         return port;
     }
 
-    private void prepareLibcFaults(int nodes) throws IOException, InterruptedException {
-        if (anyNeeds(Requirement.COMPILER)) {
-            for (int i = 0; i < nodes; i++) {
-                libcFaults.add(
-                        LibcFaults.prepare(
-                                Files.createDirectory(folder.resolve("libc_faults-" + i))));
-            }
-        }
-    }
-
     private boolean anyNeeds(Requirement requirement) {
         return faults.stream().anyMatch(fault -> fault.needs(requirement));
-    }
-
-    private NodeSetting node(int number) {
-        Map<String, String> environment = new HashMap<>(NodeSetting.BRIEF);
-        if (!libcFaults.isEmpty()) {
-            environment.putAll(libcFaults.get(number).environment("127.0.0." + (number + 1)));
-        }
-        return new NodeSetting(CommitLogSync.BATCH, CASSANDRA, environment);
     }
 
     private static void startOneAfterTheOther(List<ClusterProcess> members)
@@ -285,14 +249,14 @@ public final class StormCluster implements AutoCloseable {
                 targets(mailboxPorts, host),
                 role.equals("search") ? searchPorts.get(number) : 0,
                 targets(searchPorts, host),
-                cassandras.isEmpty()
+                setting.isEmbedded()
                         ? "127.0.0.1:9042"
-                        : cassandras.stream()
+                        : cassandras().stream()
                                 .map(CassandraNode::contactPoint)
                                 .map(at -> at.getHostString() + ":" + at.getPort())
                                 .collect(Collectors.joining(",")),
                 KEYSPACE,
-                Math.max(1, cassandras.size()));
+                Math.max(1, setting.cassandras()));
     }
 
     private static String targets(List<Integer> ports, String host) {
@@ -324,9 +288,9 @@ public final class StormCluster implements AutoCloseable {
 
     /** The store and its version. */
     String store() {
-        return cassandras.isEmpty()
+        return setting.isEmbedded()
                 ? "embedded store"
-                : "Cassandra " + cassandras.getFirst().version();
+                : "Cassandra " + cassandras().getFirst().version();
     }
 
     /** The disk of the embedded store, if a fault cuts its power. */
@@ -334,16 +298,20 @@ public final class StormCluster implements AutoCloseable {
         return disk.orElseThrow(() -> new IOException("no file system could be mounted"));
     }
 
+    StormRing ring() {
+        return ring;
+    }
+
     List<CassandraProcess> cassandras() {
-        return cassandras;
+        return ring.nodes();
     }
 
     String name(CassandraProcess node) {
-        return "Cassandra " + (cassandras.indexOf(node) + 1);
+        return ring.name(node);
     }
 
     LibcFaults libcFaults(CassandraProcess node) {
-        return libcFaults.get(cassandras.indexOf(node));
+        return ring.libcFaults(node);
     }
 
     List<ClusterProcess> mailboxes() {
@@ -368,7 +336,7 @@ public final class StormCluster implements AutoCloseable {
         frontends.forEach(ClusterProcess::close);
         searches.forEach(ClusterProcess::close);
         mailboxes.forEach(ClusterProcess::close);
-        cassandras.forEach(CassandraNode::close);
+        ring.close();
         disk.ifPresent(PowerCutDisk::close);
     }
 }

@@ -4,6 +4,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param command the command line without seed, files and password, which differ between
  *     repetitions
  * @param endpoints the addresses of running servers; empty to start a cluster
+ * @param isOnce whether the storm ends when each fault was injected once
  * @param check a history to check instead of running a storm
  */
 record StormOptions(
@@ -25,6 +27,7 @@ record StormOptions(
         boolean isTls,
         String password,
         List<Fault> faults,
+        boolean isOnce,
         int users,
         int sessions,
         long operations,
@@ -39,9 +42,11 @@ record StormOptions(
     static final String USAGE =
             "faults/storm [--cassandra N] [--faults F1,F2,…|none] [--users N] [--sessions N]"
                     + " [--operations N] [--minutes N] [--pause MS] [--idle MS] [--calm S]"
-                    + " [--length S] [--seed N] [--history FILE]"
+                    + " [--length S] [--seed N] [--history FILE] [--once] [--small]"
                     + "\n             [--endpoints HOST:PORT,… --password P [--tls]]"
                     + "\nfaults/storm --check FILE";
+
+    private static final Set<String> WITHOUT_VALUE = Set.of("--tls", "--once", "--small");
 
     private static final Set<String> OF_ONE_RUN =
             Set.of("--seed", "--history", "--check", "--password");
@@ -63,7 +68,7 @@ record StormOptions(
         private final StringBuilder command = new StringBuilder("faults/storm");
         private int cassandras = 3;
         private List<InetSocketAddress> endpoints = List.of();
-        private boolean isTls;
+        private final Set<String> switches = new HashSet<>();
         private String password = StormCluster.PASSWORD;
         private List<Fault> faults = List.of();
         private boolean isEveryFault = true;
@@ -84,8 +89,8 @@ record StormOptions(
         }
 
         void take(String option, Iterator<String> rest) {
-            if (option.equals("--tls")) {
-                isTls = true;
+            if (WITHOUT_VALUE.contains(option)) {
+                switches.add(option);
                 command.append(' ').append(option);
                 return;
             }
@@ -146,12 +151,17 @@ record StormOptions(
                     : Stream.of(text.split(",", -1)).map(Fault::valueOf).toList();
         }
 
-        /** All faults that can be injected here. Prints the others with the reason. */
+        /**
+         * All faults that can be injected here. Prints the others with the reason. Changes of
+         * Cassandra's ring take minutes each, and must be named.
+         */
         private static List<Fault> possible(ClusterSetting cluster) {
             List<Fault> possible = new ArrayList<>();
             for (Fault fault : Fault.values()) {
                 String obstacle = fault.obstacle(cluster);
-                if (obstacle.isEmpty()) {
+                if (fault.needs(Requirement.RING)) {
+                    System.out.println("left out: " + fault + ", which must be named in --faults");
+                } else if (obstacle.isEmpty()) {
                     possible.add(fault);
                 } else {
                     System.out.println("left out: " + fault + ", which needs " + obstacle);
@@ -172,22 +182,25 @@ record StormOptions(
         }
 
         StormOptions options() {
+            ClusterSetting size =
+                    switches.contains("--small") ? ClusterSetting.SMALL : ClusterSetting.FULL;
             ClusterSetting cluster =
                     cassandras == 0
                             ? ClusterSetting.EMBEDDED
                             : new ClusterSetting(
                                     cassandras,
-                                    ClusterSetting.FULL.mailboxes(),
-                                    ClusterSetting.FULL.searches(),
-                                    ClusterSetting.FULL.frontends(),
-                                    ClusterSetting.FULL.warmsUp());
+                                    size.mailboxes(),
+                                    size.searches(),
+                                    size.frontends(),
+                                    size.warmsUp());
             return new StormOptions(
                     command.toString(),
                     cluster,
                     endpoints,
-                    isTls,
+                    switches.contains("--tls"),
                     password,
                     isEveryFault ? possible(cluster) : checked(cluster),
+                    switches.contains("--once"),
                     users,
                     sessions,
                     operations,

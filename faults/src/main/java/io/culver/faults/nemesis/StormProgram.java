@@ -80,8 +80,13 @@ public final class StormProgram {
             System.out.println("the cluster is ready");
             remark(options, options.cluster().what(), cluster.store(), history);
             StormSetting setting = setting(options, cluster.endpoints());
-            new StormRun(cluster, setting, options.length(), history)
-                    .repeat(options.faults(), options.calm());
+            var run = new StormRun(cluster, setting, options.length(), history);
+            if (!options.isOnce()) {
+                run.repeat(options.faults(), options.calm());
+            } else if (!run.once(options.faults(), options.calm())) {
+                throw new IOException(
+                        "the load ended before the last fault: raise --minutes or --operations");
+            }
         }
     }
 
@@ -90,9 +95,9 @@ public final class StormProgram {
             StormOptions options, String cluster, String store, HistoryWriter history)
             throws IOException {
         history.remark(COMMAND + options.command());
-        history.remark(
-                "Duration: %d minutes, seed %d"
-                        .formatted(options.duration().toMinutes(), options.seed()));
+        String duration =
+                options.isOnce() ? "each fault once" : options.duration().toMinutes() + " minutes";
+        history.remark("Duration: %s, seed %d".formatted(duration, options.seed()));
         history.remark("Machine: " + Machine.hardware());
         history.remark(
                 "Versions: Culver %s, %s, %s"

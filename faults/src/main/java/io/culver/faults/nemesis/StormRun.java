@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -52,7 +53,9 @@ public final class StormRun {
         var random = new SplittableRandom(setting.seed());
         this.setting = setting;
         storm = new Storm(setting, clock, history.andThen(this::count));
-        nemesis = new Nemesis(cluster, length, random, clock, history);
+        nemesis =
+                new Nemesis(
+                        new FaultContext(cluster, length, random, new Progress()), clock, history);
     }
 
     /**
@@ -72,15 +75,34 @@ public final class StormRun {
         });
     }
 
-    /** Injects each fault once, and then stops the load, which may have ended earlier. */
-    void once(List<Fault> faults, Duration calm) throws InterruptedException {
+    /**
+     * Injects each fault once, and then stops the load.
+     *
+     * @return false if the load had ended earlier
+     */
+    boolean once(List<Fault> faults, Duration calm) throws InterruptedException {
+        var isLoaded = new AtomicBoolean();
         during(() -> {
             try {
                 nemesis.once(faults, calm, this::awaitChanges);
+                isLoaded.set(!storm.isOver());
             } finally {
                 storm.end();
             }
         });
+        return isLoaded.get();
+    }
+
+    private final class Progress implements Load {
+        @Override
+        public long changes() {
+            return changes.get();
+        }
+
+        @Override
+        public boolean isOver() {
+            return storm.isOver();
+        }
     }
 
     private void count(Event event) {

@@ -38,7 +38,7 @@ class StormIT {
     private static final Duration PUSH = Duration.ofSeconds(2);
 
     /** The time limit for each fault, in case one does not end. */
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
 
     /** A lower bound that a very busy machine reaches, too. */
     private static final int ACKNOWLEDGED = 300;
@@ -53,6 +53,16 @@ class StormIT {
                 List.of(Fault.F20, Fault.F21, Fault.F2, Fault.F6),
                 Duration.ofSeconds(2),
                 Duration.ofSeconds(3));
+    }
+
+    /** Each step fails unless Cassandra reports its effect while changes are acknowledged. */
+    @Test
+    void nothingIsViolatedWhenCassandraNodesJoinAreReplacedRepairedAndLeave() throws Exception {
+        storm(
+                ClusterSetting.SMALL,
+                List.of(Fault.F45, Fault.F46, Fault.F47, Fault.F48),
+                Duration.ofSeconds(2),
+                Duration.ZERO);
     }
 
     @Test

@@ -30,6 +30,15 @@ class StormOptionsTest {
     }
 
     @Test
+    void changesTheRingOnlyIfThatIsNamed() {
+        assertFalse(parse().faults().contains(Fault.F45));
+        var options = parse("--small", "--once", "--faults", "F45");
+        assertEquals(List.of(Fault.F45), options.faults());
+        assertEquals(ClusterSetting.SMALL, options.cluster());
+        assertTrue(options.isOnce());
+    }
+
+    @Test
     void acceptsAStormWithoutFaults() {
         assertEquals(List.of(), parse("--faults", "none").faults());
     }

@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -8,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -20,44 +22,58 @@ public final class CassandraProcess implements CassandraNode {
 
     private final InetSocketAddress contactPoint;
     private final int storagePort;
-    private final NodeDirectory directory;
+    private final OptionalInt managementPort;
+    private final NodeDirectory directory = NodeDirectory.create();
     private final ProcessBuilder command;
     private final Thread shutdownHook = new Thread(this::killAndDelete, "cassandra-end");
 
     private @Nullable Process process; // null until first started
 
-    private CassandraProcess(
-            InetSocketAddress contactPoint,
-            int storagePort,
-            NodeDirectory directory,
-            ProcessBuilder command) {
-        this.contactPoint = contactPoint;
-        this.storagePort = storagePort;
-        this.directory = directory;
-        this.command = command;
-    }
-
-    static CassandraProcess start(CassandraRing ring, int node, NodeSetting setting) {
-        Path jdk = Jdk17.home();
-        String address = ring.addresses().get(node);
-        NodeDirectory directory = NodeDirectory.create();
+    /**
+     * @param seeds the nodes by which it finds the cluster; if it is one of them, it starts without
+     *     their data
+     */
+    private CassandraProcess(CassandraRing seeds, String address, NodeSetting setting) {
+        contactPoint = new InetSocketAddress(address, seeds.nativePort());
+        storagePort = seeds.storagePort();
+        managementPort =
+                setting.isManaged() ? OptionalInt.of(ReservedPort.next()) : OptionalInt.empty();
         directory.writeConfiguration(
                 new CassandraYaml(
-                        "culver-" + ring.storagePort(),
-                        ring.seeds(),
+                        "culver-" + storagePort,
+                        seeds.seeds(),
                         address,
                         address,
-                        ring.storagePort(),
-                        ring.nativePort(),
+                        storagePort,
+                        seeds.nativePort(),
                         directory.path().toString(),
                         setting.sync(),
                         setting.settings()));
-        ProcessBuilder command = directory.command(jdk);
+        List<String> options = new ArrayList<>(setting.options());
+        managementPort.ifPresent(port -> options.add("-Dcassandra.jmx.local.port=" + port));
+        command = directory.command(Jdk17.home(), options);
         command.environment().putAll(setting.environment());
-        var started =
-                new CassandraProcess(
-                        ring.contactPoint(node), ring.storagePort(), directory, command);
-        Runtime.getRuntime().addShutdownHook(started.shutdownHook);
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
+    }
+
+    /**
+     * An empty node that gets its share of the data from these nodes when it is launched.
+     *
+     * @param address one of loopback that the cluster has never had
+     */
+    public static CassandraProcess joining(
+            List<CassandraProcess> cluster, String address, NodeSetting setting) {
+        CassandraProcess any = cluster.getFirst();
+        var seeds =
+                new CassandraRing(
+                        cluster.stream().map(CassandraProcess::address).toList(),
+                        any.storagePort,
+                        any.contactPoint.getPort());
+        return new CassandraProcess(seeds, address, setting);
+    }
+
+    static CassandraProcess start(CassandraRing ring, int node, NodeSetting setting) {
+        var started = new CassandraProcess(ring, ring.addresses().get(node), setting);
         try {
             started.restart();
         } catch (RuntimeException e) {
@@ -80,6 +96,22 @@ public final class CassandraProcess implements CassandraNode {
     @Override
     public String version() {
         return NodeDirectory.version();
+    }
+
+    /** The address by which other nodes know this one. */
+    public String address() {
+        return contactPoint.getHostString();
+    }
+
+    /** Connects to a running node whose setting is {@link NodeSetting#managed}. */
+    public Management manage() throws IOException {
+        return new Management(
+                managementPort.orElseThrow(() -> new IllegalStateException("the node has no JMX")),
+                directory);
+    }
+
+    public synchronized boolean isAlive() {
+        return process != null && process.isAlive();
     }
 
     /** The port for other Cassandra nodes, at the address of the contact point. */
@@ -107,7 +139,7 @@ public final class CassandraProcess implements CassandraNode {
 
     /** Starts the process without waiting, and returns its id. */
     public synchronized long launch() {
-        if (process != null && process.isAlive()) {
+        if (isAlive()) {
             throw new IllegalStateException("the node is running: stop or kill it first");
         }
         try {
@@ -119,9 +151,14 @@ public final class CassandraProcess implements CassandraNode {
     }
 
     /** Waits until the launched node answers, and returns its process id. */
-    public synchronized long await() {
+    public long await() {
+        return await(START_DEADLINE);
+    }
+
+    /** The same with another time limit: a node that joins answers only when it has its data. */
+    public synchronized long await(Duration deadline) {
         Process started = Objects.requireNonNull(process);
-        Startup.await(this, started::isAlive, directory::logTail);
+        Startup.await(this, started::isAlive, directory::logTail, deadline);
         return started.pid();
     }
 

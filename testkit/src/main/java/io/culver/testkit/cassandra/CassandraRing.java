@@ -1,7 +1,6 @@
 package io.culver.testkit.cassandra;
 
 import io.culver.testkit.net.ReservedPort;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -28,10 +27,6 @@ record CassandraRing(List<String> addresses, int storagePort, int nativePort) {
         int storage = ReservedPort.next(addresses);
         int nativePort = ReservedPort.next(addresses);
         return new CassandraRing(addresses, storage, nativePort);
-    }
-
-    InetSocketAddress contactPoint(int node) {
-        return new InetSocketAddress(addresses.get(node), nativePort);
     }
 
     /** Makes all nodes seeds, because seeds start without waiting for data from others. */

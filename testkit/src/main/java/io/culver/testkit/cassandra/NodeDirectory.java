@@ -1,5 +1,6 @@
 package io.culver.testkit.cassandra;
 
+import io.culver.testkit.Compilers;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -41,11 +43,16 @@ record NodeDirectory(Path path) {
 
     /**
      * The command that starts Cassandra. {@code testkit/cassandra/pom.xml} makes its class path.
+     *
+     * @param options override those of {@code jvm17.options}
      */
-    ProcessBuilder command(Path jdk) {
-        return new ProcessBuilder(
-                        jdk.resolve("bin/java").toString(),
-                        "@" + path.resolve("jvm17.options"),
+    ProcessBuilder command(Path jdk, List<String> options) {
+        List<String> command = new ArrayList<>();
+        command.add(jdk.resolve("bin/java").toString());
+        command.add("@" + path.resolve("jvm17.options"));
+        command.addAll(options);
+        command.addAll(
+                List.of(
                         "-javaagent:" + jar(MEMORY_METER),
                         "-Dcassandra.config=" + path.resolve("cassandra.yaml").toUri(),
                         "-Dcassandra.storagedir=" + path,
@@ -54,10 +61,28 @@ record NodeDirectory(Path path) {
                         "-Djava.io.tmpdir=" + path,
                         "-cp",
                         classpath(),
-                        "org.apache.cassandra.service.CassandraDaemon")
+                        "org.apache.cassandra.service.CassandraDaemon"));
+        return new ProcessBuilder(command)
                 .directory(path.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
+    }
+
+    /**
+     * The command that runs nodetool, which keeps its history in this directory.
+     *
+     * @param classes extends the class path
+     */
+    List<String> nodetool(Path classes) {
+        return List.of(
+                Jdk17.home().resolve("bin/java").toString(),
+                "@" + path.resolve("jvm17.options"),
+                Compilers.OPTION,
+                "-Duser.home=" + path,
+                "-Dlogback.configurationFile=" + path.resolve("logback-cassandra.xml"),
+                "-cp",
+                classpath() + File.pathSeparator + classes,
+                "org.apache.cassandra.tools.NodeTool");
     }
 
     /** The release of Cassandra, from the name of its jar. */

@@ -1,6 +1,7 @@
 package io.culver.testkit.cassandra;
 
 import io.culver.testkit.Compilers;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -8,15 +9,32 @@ import java.util.Map;
  *
  * @param settings settings of {@code cassandra.yaml} that replace or extend the usual ones
  * @param environment additional environment variables of the process
+ * @param options options of the JVM that replace or extend the usual ones
+ * @param isManaged whether it allows {@link CassandraProcess#manage()}
  */
 public record NodeSetting(
-        CommitLogSync sync, Map<String, String> settings, Map<String, String> environment) {
+        CommitLogSync sync,
+        Map<String, String> settings,
+        Map<String, String> environment,
+        List<String> options,
+        boolean isManaged) {
     /** The environment for a process that runs only a few minutes. */
     public static final Map<String, String> BRIEF = Map.of("JAVA_TOOL_OPTIONS", Compilers.OPTION);
 
     public NodeSetting {
         settings = Map.copyOf(settings);
         environment = Map.copyOf(environment);
+        options = List.copyOf(options);
+    }
+
+    public NodeSetting(
+            CommitLogSync sync, Map<String, String> settings, Map<String, String> environment) {
+        this(sync, settings, environment, List.of(), false);
+    }
+
+    /** The same with a port for JMX, and with these options of the JVM. */
+    public NodeSetting managed(List<String> options) {
+        return new NodeSetting(sync, settings, environment, options, true);
     }
 
     /** The usual configuration for tests. */

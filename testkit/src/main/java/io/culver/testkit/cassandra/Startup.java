@@ -16,15 +16,24 @@ final class Startup {
      *     end of its log
      */
     static void await(CassandraNode node, BooleanSupplier isAlive, Supplier<String> logTail) {
+        await(node, isAlive, logTail, CassandraNode.START_DEADLINE);
+    }
+
+    /** The same with another time limit. */
+    static void await(
+            CassandraNode node,
+            BooleanSupplier isAlive,
+            Supplier<String> logTail,
+            Duration deadline) {
         long begin = System.nanoTime();
         while (!CqlProbe.answers(node.contactPoint())) {
             if (!isAlive.getAsBoolean()) {
                 throw new IllegalStateException("Cassandra ended:\n" + logTail.get());
             }
-            if (System.nanoTime() - begin > CassandraNode.START_DEADLINE.toNanos()) {
+            if (System.nanoTime() - begin > deadline.toNanos()) {
                 throw new IllegalStateException(
                         "Cassandra is not up after "
-                                + CassandraNode.START_DEADLINE.toSeconds()
+                                + deadline.toSeconds()
                                 + " s:\n"
                                 + logTail.get());
             }
