@@ -22,6 +22,7 @@ public final class ServiceBenchmark {
                                           mailbox
               indexes ACCOUNTS MESSAGES   search indexes of accounts with MESSAGES each: indexing
                                           mail, opening an index, taking it over from another node
+              compaction MEBIBYTES        Cassandra's strategies of compaction, on tables of that size
               sizes DIRECTORY             octets stored for each message; DIRECTORY is
                                           store/rocksdb in the data directory of a stopped server\
             """;
@@ -76,6 +77,10 @@ public final class ServiceBenchmark {
                 int accounts = number(given.get(1));
                 int messages = number(given.get(2));
                 yield report -> SearchIndexes.measure(directory, accounts, messages, report);
+            }
+            case "compaction 2" -> {
+                int mebibytes = number(given.get(1));
+                yield report -> Compactions.measure(mebibytes, report);
             }
             case "sizes 2" -> report -> StoredSizes.measure(given.get(1), report);
             default -> throw new IllegalArgumentException("unknown measure: " + given);

@@ -191,7 +191,8 @@ final class SchemaMigrator {
 
     private void apply(int version, String file) {
         log.atInfo().addKeyValue("file", file).log("Applying schema file");
-        statements(file).map(keyspace::qualify).forEach(this::run);
+        var compaction = new MailCompaction(session, config.keyspace());
+        statements(file).map(compaction::addTo).map(keyspace::qualify).forEach(this::run);
         awaitAgreement();
         versions.finish(version, runner);
     }
