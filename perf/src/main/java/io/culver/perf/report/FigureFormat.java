@@ -3,7 +3,7 @@ package io.culver.perf.report;
 import java.util.Locale;
 
 /** Formats figures with their unit and spread. */
-final class FigureFormat {
+public final class FigureFormat {
     /** With fewer samples, the 99th percentile is the largest one. */
     private static final int ENOUGH_FOR_P99 = 100;
 
@@ -54,7 +54,8 @@ final class FigureFormat {
         return median + " (" + spread + " in " + better.count() + " rounds)";
     }
 
-    static String number(double value) {
+    /** At least three digits. */
+    public static String number(double value) {
         double size = Math.abs(value);
         int decimals = size >= 100 ? 0 : size >= 10 ? 1 : size >= 1 ? 2 : 3;
         return String.format(Locale.ROOT, "%,." + decimals + "f", value);

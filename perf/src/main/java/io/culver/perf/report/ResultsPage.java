@@ -27,6 +27,15 @@ public final class ResultsPage {
         return new ResultsPage(project.resolve("perf/results/README.md"));
     }
 
+    /** Whether the page has a block for this command. */
+    public boolean has(String command) throws IOException {
+        return Files.readString(file).contains(name(command));
+    }
+
+    private static String name(String command) {
+        return "<!-- " + command + " -->\n";
+    }
+
     /**
      * Replaces the block of a command, if the page has one.
      *
@@ -34,7 +43,7 @@ public final class ResultsPage {
      */
     public String replace(String command, String text) throws IOException {
         String page = Files.readString(file);
-        String name = "<!-- " + command + " -->\n";
+        String name = name(command);
         int start = page.indexOf(name);
         if (start < 0) {
             return file + " is unchanged: it has no line " + name.strip();

@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A server as a child process. A shutdown hook of this JVM kills it. */
 final class ServerProcess {
-    private static final Duration START = Duration.ofSeconds(90);
-    private static final Duration STOP = Duration.ofSeconds(30);
+    private static final Duration START = Duration.ofMinutes(3);
+    private static final Duration STOP = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(5);
 
     private final Process process;
@@ -56,8 +57,12 @@ final class ServerProcess {
 
     /** Whether the server has printed this line. */
     boolean hasPrinted(String line) {
+        return hasPrinted(line::equals);
+    }
+
+    boolean hasPrinted(Predicate<String> line) {
         try (Stream<String> lines = Files.lines(log)) {
-            return lines.anyMatch(line::equals);
+            return lines.anyMatch(line);
         } catch (IOException e) {
             return false; // there is no output yet
         }
@@ -76,6 +81,15 @@ final class ServerProcess {
     void stop() {
         process.destroy();
         awaitEnd();
+        stopAtOnce();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
+    /** Sends SIGKILL, and waits for the end. */
+    void stopAtOnce() {
         kill();
         awaitEnd();
         try {

@@ -1,0 +1,37 @@
+package io.culver.perf.scale;
+
+import io.culver.perf.server.ClusterNode;
+import io.culver.perf.server.CqlTraffic;
+import io.culver.perf.server.CulverCluster;
+
+/** What a delivery costs if the account is not in memory. */
+final class DeliveryCase {
+    private static final int MESSAGES = 10_000;
+
+    private DeliveryCase() {}
+
+    static void run(Trial trial) throws Exception {
+        int accounts = trial.accounts(50, 10);
+        CulverCluster cluster = trial.cluster(new CulverCluster.Size(1, 0, 1, 1));
+        cluster.start();
+        Accounts.addFilled(trial, cluster, accounts, MESSAGES);
+        ClusterNode node = cluster.mailboxes().getFirst();
+        node.stop();
+        node.start();
+        Accounts.awaitService(trial, cluster);
+
+        CqlTraffic before = trial.awaitSilence(cluster);
+        trial.step("delivering");
+        int refused = 0;
+        for (String login : Accounts.logins(accounts)) {
+            refused += Accounts.deliver(login, cluster) ? 0 : 1;
+        }
+        CqlTraffic traffic = trial.awaitSilence(cluster).since(before);
+        double statements = traffic.total().statements() - traffic.ofNodes().statements();
+        Findings findings = trial.findings();
+        findings.none("refused deliveries", refused);
+        findings.atMost("statements for each delivery", statements / accounts, 5);
+        findings.atMost("KB read for each delivery", traffic.total().octets() / 1e3 / accounts, 20);
+        findings.note("statements of " + accounts + " deliveries", traffic.text());
+    }
+}

@@ -1,0 +1,186 @@
+package io.culver.perf.server;
+
+import io.culver.perf.server.CqlTraffic.Count;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Stands before a ring of one Cassandra node, counts statements, and delays requests. The driver
+ * keeps using the address through which it found that node. Statements about Cassandra's own tables
+ * and about the schema are not counted.
+ */
+public final class CqlProxy implements AutoCloseable {
+    private static final Pattern TABLE =
+            Pattern.compile("\\b(?:FROM|INTO|UPDATE)\\s+(?!system)(?:\\w+\\.)?(\\w+)");
+
+    private final InetSocketAddress cassandra;
+    private final ServerSocket listener;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+
+    /** The table of each prepared statement, by its id. */
+    private final Map<String, String> prepared = new ConcurrentHashMap<>();
+
+    private final Map<String, Count> counts = new ConcurrentHashMap<>();
+    private volatile Duration delay = Duration.ZERO;
+
+    private CqlProxy(InetSocketAddress cassandra) throws IOException {
+        this.cassandra = cassandra;
+        this.listener = new ServerSocket(0, 0, InetAddress.ofLiteral("127.0.0.1"));
+    }
+
+    /** Listens on a free port of loopback. */
+    public static CqlProxy before(InetSocketAddress cassandra) throws IOException {
+        var proxy = new CqlProxy(cassandra);
+        Thread.ofPlatform().daemon().start(proxy::accept);
+        return proxy;
+    }
+
+    public InetSocketAddress address() {
+        return new InetSocketAddress(listener.getInetAddress(), listener.getLocalPort());
+    }
+
+    /** Holds back each further request for this long. */
+    public void delay(Duration time) {
+        delay = time;
+    }
+
+    /** All traffic so far. */
+    public CqlTraffic traffic() {
+        return new CqlTraffic(counts);
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                new Link(listener.accept()).open();
+            } catch (IOException _) {
+                // The proxy was closed.
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+
+    private interface Direction {
+        void forward(CqlFrame frame) throws IOException;
+    }
+
+    /** One connection of a driver. */
+    private final class Link {
+        private final Socket driver;
+        private final Socket node = new Socket();
+        private final Map<Short, String> tables = new ConcurrentHashMap<>();
+        private final ScheduledExecutorService later =
+                Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
+
+        Link(Socket driver) {
+            this.driver = driver;
+        }
+
+        void open() {
+            sockets.add(driver);
+            try {
+                node.connect(cassandra);
+                node.setTcpNoDelay(true);
+                driver.setTcpNoDelay(true);
+            } catch (IOException _) {
+                end();
+                return;
+            }
+            Thread.ofPlatform().daemon().start(() -> pump(driver, this::request));
+            Thread.ofPlatform().daemon().start(() -> pump(node, this::response));
+        }
+
+        private void pump(Socket from, Direction direction) {
+            try {
+                var in = new DataInputStream(new BufferedInputStream(from.getInputStream()));
+                while (true) {
+                    direction.forward(CqlFrame.read(in));
+                }
+            } catch (IOException | RejectedExecutionException _) {
+                // One side has closed the connection.
+            } finally {
+                end();
+            }
+        }
+
+        private void request(CqlFrame frame) {
+            frame.statement()
+                    .flatMap(this::table)
+                    .ifPresent(table -> {
+                        tables.put(frame.stream(), table);
+                        if (!frame.isPreparation()) {
+                            counts.merge(table, new Count(1, 0, 0), Count::plus);
+                        }
+                    });
+            if (delay.isZero()) {
+                send(frame);
+            } else {
+                var _ = later.schedule(() -> send(frame), delay.toNanos(), TimeUnit.NANOSECONDS);
+            }
+        }
+
+        private Optional<String> table(String statement) {
+            return Optional.ofNullable(prepared.get(statement))
+                    .or(() -> {
+                        Matcher name = TABLE.matcher(statement);
+                        return name.find() ? Optional.of(name.group(1)) : Optional.empty();
+                    });
+        }
+
+        private synchronized void send(CqlFrame frame) {
+            try {
+                frame.writeTo(node.getOutputStream());
+            } catch (IOException _) {
+                end();
+            }
+        }
+
+        private void response(CqlFrame frame) throws IOException {
+            String table = tables.remove(frame.stream());
+            if (table != null) {
+                frame.preparedId()
+                        .ifPresentOrElse(
+                                id -> prepared.put(id, table),
+                                () ->
+                                        counts.merge(
+                                                table,
+                                                new Count(0, frame.size(), frame.rows()),
+                                                Count::plus));
+            }
+            frame.writeTo(driver.getOutputStream());
+        }
+
+        private void end() {
+            later.shutdownNow();
+            sockets.remove(driver);
+            try (driver) {
+                node.close();
+            } catch (IOException _) {
+                // Nothing is left to send.
+            }
+        }
+    }
+}
