@@ -88,3 +88,16 @@ tests:
             exp_annotations:
               summary: The disk of /mail at small is nearly full
               runbook: docs/repair.md#full-disk
+  - name: nodes that come and go every ten seconds raise an alarm, a rolling restart does not
+    interval: 1m
+    input_series:
+      - {series: 'culver_route_losses_total{instance="a", service="mailbox"}', values: '0+1x20 26+6x20'}
+    alert_rule_test:
+      - {alertname: CulverNodesComeAndGo, eval_time: 20m, exp_alerts: []}
+      - alertname: CulverNodesComeAndGo
+        eval_time: 26m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, service: mailbox}
+            exp_annotations:
+              summary: "a keeps losing mailbox nodes: they restart or hang, or the network fails"
+              runbook: docs/repair.md#nodes-that-come-and-go

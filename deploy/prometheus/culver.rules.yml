@@ -132,6 +132,14 @@ groups:
         annotations:
           summary: "Clients in IDLE learn of new mail {{ $value }} seconds late"
           runbook: docs/repair.md#late-notifications
+      - alert: CulverNodesComeAndGo
+        expr: >-
+          increase(culver_route_losses_total[2m]) > 4
+        for: 3m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} keeps losing {{ $labels.service }} nodes: they restart or hang, or the network fails"
+          runbook: docs/repair.md#nodes-that-come-and-go
       - alert: CulverNodesDisagree
         expr: >-
           rate(culver_route_strays_total[5m]) > 0

@@ -132,6 +132,11 @@ culver:
     # such as dns:///mailbox:7143 for all addresses of that name. Use exactly the same text in all
     # processes, so that all of them choose the same node for an account.
     target: 127.0.0.1:7143
+    # Over how long a node that starts takes its share of the accounts from the others, at most; up to
+    # twice as long if they load slowly. 0s takes them at once.
+    join-time: 60s
+    # How long a node that stops may take to hand its accounts over to the others. 0s stops at once.
+    handover-time: 20s
     # The retention period of accounts without one of their own. Until it is over, deleted messages and
     # accounts can be restored, and a mailbox can be restored as it was at any time. 14d are fourteen
     # days, 12h twelve hours.

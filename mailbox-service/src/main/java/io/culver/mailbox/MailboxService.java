@@ -12,6 +12,7 @@ import io.culver.mailbox.grpc.MisroutedCalls;
 import io.culver.mailbox.grpc.SearchAdministrationGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.grpc.SweepingGrpcService;
+import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
@@ -193,6 +194,11 @@ public final class MailboxService implements AutoCloseable {
     public List<ServerServiceDefinition> administrationServices(
             AdministrationToken token, Nodes search) {
         return services.forOperators(token, List.of(searchAdministration.apply(search)));
+    }
+
+    /** The accounts that other nodes take over from this one. To be called once. */
+    public AccountsInUse accountsInUse() {
+        return new AccountsInUse(owners, threads.calls());
     }
 
     /** The threads on which servers must run calls, as calls block. */

@@ -14,6 +14,7 @@ import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
+import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
@@ -59,6 +60,7 @@ class ContractTest {
                     AppendRequest.getDescriptor().getFile(),
                     FindIndexRequest.getDescriptor().getFile(),
                     ListSessionsRequest.getDescriptor().getFile(),
+                    NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),
                     CheckpointProto.getDescriptor(),

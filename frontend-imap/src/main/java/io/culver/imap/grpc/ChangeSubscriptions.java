@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
 /**
  * This front end's subscriptions to changes of accounts. Sessions of the same account share one
  * subscription, which goes over the {@link ChangeStream} to the account's node. When a stream
- * breaks or the set of nodes changes, subscriptions move and resume after the last change that was
- * received, so that none is missed.
+ * breaks or nodes or their weights change, subscriptions move and resume after the last change that
+ * was received, so that none is missed.
  *
  * <p>From the first login on, there is a stream to each node, as any of them may end logins.
  */
@@ -95,6 +95,7 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
         this.breaks = meters.counter("imap_watch_breaks_total");
         Gauge.builder("imap_watch_subscriptions", this, ChangeSubscriptions::size).register(meters);
         nodes.ring().listen(this::placeSoon);
+        nodes.ring().listenToWeights(this::placeSoon);
     }
 
     /** Begins a login, as {@link GrantedLogins#begin}. */
@@ -202,8 +203,9 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
     private void endUnused() {
         for (String node : List.copyOf(streams.keySet())) {
             ChangeStream stream = streams.get(node);
-            boolean isUsed = accounts.values().stream().anyMatch(it -> it.stream == stream);
-            if (stream != null && !isUsed && !nodes.ring().ready().contains(node)) {
+            if (stream != null
+                    && !nodes.ring().ready().contains(node)
+                    && accounts.values().stream().noneMatch(it -> it.stream == stream)) {
                 streams.remove(node);
                 stream.end();
             }

@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.usecase.Peers;
 import io.culver.mailbox.usecase.SweepShare;
 import io.culver.model.AccountId;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.admission.HeldLogins;
 import io.culver.proto.GrpcErrors;
@@ -14,6 +15,7 @@ import io.culver.proto.mailbox.v1.SweepRequest;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
 import io.grpc.StatusRuntimeException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -46,9 +48,16 @@ public final class PeerNodes implements Peers {
         nodes.ring().listen(() -> threads.execute(this::findSelf));
     }
 
-    private void findSelf() {
+    private synchronized void findSelf() {
         ownNames = nodes.ring().ready().stream().filter(isThisNode).collect(Collectors.toSet());
         listeners.forEach(Runnable::run);
+    }
+
+    /** The name by which callers know this node; empty until it has reached itself. May block. */
+    public Optional<String> ownName() {
+        return ownNames.stream()
+                .findAny()
+                .or(() -> nodes.ring().ready().stream().filter(isThisNode).findAny());
     }
 
     @Override
@@ -80,10 +89,31 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
+    public boolean mayBeWatchedElsewhere(AccountId account) {
+        return !ownNames.containsAll(nodes.ring().routes().possibleNodesOf(account));
+    }
+
+    @Override
     public void announce(AccountId account, ModSeq seq) {
+        List<MailException> failures = new ArrayList<>();
+        for (String node : nodes.ring().routes().possibleNodesOf(account)) {
+            try {
+                if (!ownNames.contains(node)) {
+                    announce(node, account, seq);
+                }
+            } catch (MailException failure) {
+                failures.add(failure);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
+        }
+    }
+
+    private void announce(String node, AccountId account, ModSeq seq) {
         try {
             var _ =
-                    ChangesGrpc.newBlockingStub(nodes.of(account))
+                    ChangesGrpc.newBlockingStub(nodes.at(node))
                             .withDeadlineAfter(
                                     MailboxLimits.ANNOUNCEMENT_TIMEOUT.toMillis(),
                                     TimeUnit.MILLISECONDS)

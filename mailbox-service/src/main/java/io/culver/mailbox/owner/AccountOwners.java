@@ -13,6 +13,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Quota;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,7 @@ public final class AccountOwners implements AutoCloseable {
     private final OwnerEnvironment environment;
     private final DamagedAccounts damaged;
     private final ResidentAccounts owners;
+    private final DataSize heap;
     private final ConcurrentMap<AccountId, List<AccountListener>> listeners =
             new ConcurrentHashMap<>();
     private volatile BiConsumer<AccountId, ModSeq> everyChange = (_, _) -> {};
@@ -48,6 +50,7 @@ public final class AccountOwners implements AutoCloseable {
      */
     public AccountOwners(OwnerEnvironment environment, DataSize heap) {
         this.environment = environment;
+        this.heap = heap;
         damaged = new DamagedAccounts(environment.log(), environment.metrics());
         owners = new ResidentAccounts(heap, environment.executor(), environment.metrics());
         environment.metrics().countWaiting(this::waiting);
@@ -141,6 +144,27 @@ public final class AccountOwners implements AutoCloseable {
      */
     public void onEveryChange(BiConsumer<AccountId, ModSeq> listener) {
         everyChange = listener;
+    }
+
+    /**
+     * The loaded accounts that were used last, up to half of the heap for accounts: more would push
+     * the busy accounts out of a node that takes them over.
+     */
+    public List<AccountId> recentlyUsed() {
+        List<AccountId> used = new ArrayList<>();
+        long left = heap.octets() / 2;
+        for (AccountOwner owner : owners.all().reversed()) {
+            if (left > 0 && owner.isLoaded()) {
+                used.add(owner.account());
+                left -= owner.weight();
+            }
+        }
+        return used;
+    }
+
+    /** The number of accounts that have a listener. */
+    public int listenedTo() {
+        return listeners.size();
     }
 
     /** Whether the account has a listener. */

@@ -82,7 +82,7 @@ public final class Announcements {
     }
 
     private void announce(AccountId account, ModSeq seq) {
-        if (peers.belongsElsewhere(account)) {
+        if (peers.mayBeWatchedElsewhere(account)) {
             notifier.changed(account, seq);
         }
     }

@@ -35,6 +35,11 @@ public interface Peers {
     /** Whether the account belongs to another node. Returns immediately. */
     boolean belongsElsewhere(AccountId account);
 
+    /** Whether front ends may watch the account at another node, as they do while it moves. */
+    default boolean mayBeWatchedElsewhere(AccountId account) {
+        return belongsElsewhere(account);
+    }
+
     /**
      * Notifies the account's node of a change that this node made. Fails with {@code UNAVAILABLE}
      * if it cannot be reached.
@@ -52,7 +57,7 @@ public interface Peers {
      */
     boolean sweep(AccountId account);
 
-    /** Registers a listener that is called whenever accounts may have moved to other nodes. */
+    /** Registers a listener that is called whenever the set of nodes changes. */
     void onMove(Runnable listener);
 
     /**

@@ -34,7 +34,7 @@ public final class Nodes {
 
     /** A service with a single node. */
     public static Nodes one(Channel channel) {
-        return new Nodes(channel, new Ring(Set.of("the only one")));
+        return new Nodes(channel, new Ring(Set.of("the only one"), false));
     }
 
     /**
@@ -42,7 +42,15 @@ public final class Nodes {
      * channel.
      */
     public static Ring ring(ManagedChannelBuilder<?> builder) {
-        Ring ring = new Ring(Set.of());
+        return attach(new Ring(Set.of(), false), builder);
+    }
+
+    /** As {@link #ring(ManagedChannelBuilder)}, for mailbox nodes, which report their weights. */
+    public static Ring weightedRing(ManagedChannelBuilder<?> builder) {
+        return attach(new Ring(Set.of(), true), builder);
+    }
+
+    private static Ring attach(Ring ring, ManagedChannelBuilder<?> builder) {
         builder.defaultLoadBalancingPolicy(RendezvousProvider.POLICY)
                 .setNameResolverArg(RING, ring);
         return ring;

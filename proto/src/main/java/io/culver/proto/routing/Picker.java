@@ -7,15 +7,20 @@ import io.grpc.LoadBalancer.PickSubchannelArgs;
 import io.grpc.LoadBalancer.SubchannelPicker;
 import io.grpc.Status;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /**
  * Chooses a node for each call, based on the states that the nodes had when this picker was
  * created.
  */
 final class Picker extends SubchannelPicker {
-    private final List<Candidate> nodes;
-    private final List<Candidate> ready;
+    private final Map<String, Candidate> ready;
+    private final List<Candidate> inTurn;
+    private final List<Candidate> missing;
+    private final Routes routes;
     private final ConnectivityState state;
     private final Status failure;
     private final Ring ring;
@@ -27,9 +32,16 @@ final class Picker extends SubchannelPicker {
      * @param state the overall state of the nodes
      * @param failure reported if no node can be reached
      */
-    Picker(List<Candidate> nodes, ConnectivityState state, Status failure, Ring ring) {
-        this.nodes = nodes;
-        this.ready = nodes.stream().filter(Candidate::isReady).toList();
+    Picker(
+            List<Candidate> nodes,
+            Routes routes,
+            ConnectivityState state,
+            Status failure,
+            Ring ring) {
+        inTurn = nodes.stream().filter(Candidate::isReady).toList();
+        ready = inTurn.stream().collect(Collectors.toMap(Candidate::name, it -> it));
+        missing = nodes.stream().filter(it -> !it.isReady()).toList();
+        this.routes = routes;
         this.state = state;
         this.failure = failure;
         this.ring = ring;
@@ -52,33 +64,33 @@ final class Picker extends SubchannelPicker {
 
     /** A call for one node fails instead of waiting until that node is ready. */
     private PickResult at(String node) {
-        return ready.stream()
-                .filter(it -> it.name().equals(node))
-                .findFirst()
+        return Optional.ofNullable(ready.get(node))
                 .map(it -> PickResult.withSubchannel(it.subchannel()))
                 .orElseGet(() ->
                         PickResult.withDrop(
                                 Status.UNAVAILABLE.withDescription("the node is not ready")));
     }
 
+    /** A node that joins or stops passes on the turns that exceed its weight. */
     private Candidate next() {
-        return ready.get(Math.floorMod(turn.getAndIncrement(), ready.size()));
+        int now = turn.getAndIncrement();
+        Candidate next = inTurn.get(Math.floorMod(now, inTurn.size()));
+        return Weight.FULL.equals(routes.weights().get(next.name())) ? next : owner(now);
     }
 
     private Candidate first(String key) {
         long keyHash = Rendezvous.hash(key);
-        Candidate chosen = ready.getFirst();
+        Candidate chosen = owner(keyHash);
         boolean isDetour = false;
-        for (Candidate it : nodes) {
-            if (it.isReady() && isBefore(it, chosen, keyHash)) {
-                chosen = it;
-            }
-        }
-        for (Candidate it : nodes) {
+        for (Candidate it : missing) {
             isDetour |= isBefore(it, chosen, keyHash);
         }
         ring.count(isDetour);
         return chosen;
+    }
+
+    private Candidate owner(long keyHash) {
+        return routes.nodeOf(keyHash).map(ready::get).orElseThrow();
     }
 
     private static boolean isBefore(Candidate one, Candidate other, long keyHash) {

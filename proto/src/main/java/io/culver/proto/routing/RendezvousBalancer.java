@@ -13,13 +13,13 @@ import io.grpc.LoadBalancer;
 import io.grpc.Status;
 import java.net.InetSocketAddress;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a connection to each node. A {@link Picker} routes the calls; everything else runs in the
@@ -35,7 +35,8 @@ final class RendezvousBalancer extends LoadBalancer {
         this.helper = helper;
         this.ring =
                 Objects.requireNonNullElseGet(
-                        helper.getNameResolverArgs().getArg(Nodes.RING), () -> new Ring(Set.of()));
+                        helper.getNameResolverArgs().getArg(Nodes.RING),
+                        () -> new Ring(Set.of(), false));
     }
 
     /** A node and the state of its connection. */
@@ -43,10 +44,34 @@ final class RendezvousBalancer extends LoadBalancer {
         private final String name;
         private final Subchannel subchannel;
         private ConnectivityState state = IDLE;
+        private Weight weight = Weight.FULL;
+
+        /** False once the target no longer names the node. */
+        private boolean isNamed = true;
+
+        /** Null unless the node is connected and its weight is followed. */
+        private @Nullable WeightStream weights;
 
         Node(String name, Subchannel subchannel) {
             this.name = name;
             this.subchannel = subchannel;
+        }
+
+        /** Kubernetes takes a pod out of DNS as soon as it begins to stop. */
+        boolean isWanted() {
+            return isNamed || (state == READY && weight.isLeaving());
+        }
+
+        void stopFollowing() {
+            if (weights != null) {
+                weights.close();
+                weights = null;
+            }
+        }
+
+        void shutdown() {
+            stopFollowing();
+            subchannel.shutdown();
         }
     }
 
@@ -59,9 +84,7 @@ final class RendezvousBalancer extends LoadBalancer {
             handleNameResolutionError(empty);
             return empty;
         }
-        for (String gone : missing(nodes.keySet(), found.keySet())) {
-            Objects.requireNonNull(nodes.remove(gone)).subchannel.shutdown();
-        }
+        nodes.values().forEach(it -> it.isNamed = found.containsKey(it.name));
         found.forEach((name, address) -> {
             Node known = nodes.get(name);
             if (known == null) {
@@ -83,12 +106,6 @@ final class RendezvousBalancer extends LoadBalancer {
         return address.getAddresses().getFirst() instanceof InetSocketAddress inet
                 ? inet.getAddress().getHostAddress() + ":" + inet.getPort()
                 : address.getAddresses().getFirst().toString();
-    }
-
-    private static Set<String> missing(Set<String> before, Set<String> now) {
-        Set<String> missing = new HashSet<>(before);
-        missing.removeAll(now);
-        return missing;
     }
 
     private void add(String name, EquivalentAddressGroup address) {
@@ -116,11 +133,40 @@ final class RendezvousBalancer extends LoadBalancer {
         boolean onlyTries = now.getState() == CONNECTING || now.getState() == IDLE;
         if (node.state != TRANSIENT_FAILURE || !onlyTries) {
             node.state = now.getState();
+            follow(node);
             publish();
         }
     }
 
+    /** Until a node has reported its weight, it gets calls only if no other node has any weight. */
+    private void follow(Node node) {
+        node.stopFollowing();
+        if (node.state == READY && ring.isWeighted()) {
+            node.weight = Weight.NONE;
+            node.weights =
+                    new WeightStream(
+                            node.subchannel.asChannel(),
+                            helper,
+                            weight -> {
+                                node.weight = weight;
+                                publish();
+                            });
+            node.weights.open();
+        }
+    }
+
     private void publish() {
+        for (Node node : List.copyOf(nodes.values())) {
+            if (!node.isWanted()) {
+                nodes.remove(node.name);
+                node.shutdown();
+            }
+        }
+        var routes =
+                new Routes(
+                        nodes.values().stream()
+                                .filter(it -> it.state == READY)
+                                .collect(Collectors.toMap(it -> it.name, it -> it.weight)));
         List<Candidate> candidates =
                 nodes.values().stream()
                         .map(it ->
@@ -132,12 +178,9 @@ final class RendezvousBalancer extends LoadBalancer {
                         .toList();
         ConnectivityState state = overall(nodes.values());
         // The picker first, as listeners of the ring make calls immediately.
-        helper.updateBalancingState(state, new Picker(candidates, state, lastFailure, ring));
-        ring.changed(
-                candidates.stream()
-                        .filter(Candidate::isReady)
-                        .map(Candidate::name)
-                        .collect(Collectors.toSet()));
+        helper.updateBalancingState(
+                state, new Picker(candidates, routes, state, lastFailure, ring));
+        ring.changed(routes);
     }
 
     private static ConnectivityState overall(Collection<Node> nodes) {
@@ -164,9 +207,9 @@ final class RendezvousBalancer extends LoadBalancer {
 
     @Override
     public void shutdown() {
-        nodes.values().forEach(it -> it.subchannel.shutdown());
+        nodes.values().forEach(Node::shutdown);
         nodes.clear();
-        ring.changed(Set.of());
+        ring.changed(new Routes(Map.of()));
     }
 
     /** A node as the picker sees it. */

@@ -3,37 +3,53 @@ package io.culver.proto.routing;
 import io.culver.model.AccountId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Collectors;
 
 /** The ready nodes of a service, as this process sees them. Thread-safe. */
 public final class Ring {
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder calls = new LongAdder();
     private final LongAdder detours = new LongAdder();
-    private volatile Set<String> ready;
+    private final List<Runnable> weightListeners = new CopyOnWriteArrayList<>();
+    private final LongAdder losses = new LongAdder();
+    private final boolean isWeighted;
+    private volatile Routes routes;
 
-    Ring(Set<String> ready) {
-        this.ready = Set.copyOf(ready);
+    Ring(Set<String> ready, boolean isWeighted) {
+        this.isWeighted = isWeighted;
+        routes = new Routes(ready.stream().collect(Collectors.toMap(it -> it, _ -> Weight.FULL)));
+    }
+
+    /** Whether the nodes are asked for their weights. Otherwise all have the full one. */
+    boolean isWeighted() {
+        return isWeighted;
+    }
+
+    /** The present routes. */
+    public Routes routes() {
+        return routes;
     }
 
     /** The names of the ready nodes. */
     public Set<String> ready() {
-        return ready;
+        return routes.weights().keySet();
     }
 
     /** The node that owns an account; empty if no node is ready. */
     public Optional<String> nodeOf(AccountId account) {
-        return Rendezvous.first(ready, Nodes.key(account));
+        return routes.nodeOf(account);
     }
 
     /** The node that gets the calls of {@link Nodes#ofKey}; empty if no node is ready. */
     public Optional<String> nodeOfKey(String key) {
-        return Rendezvous.first(ready, key);
+        return routes.nodeOf(Rendezvous.hash(key));
     }
 
     /** The one of these nodes that owns a key, for work that only some nodes do. */
@@ -49,15 +65,20 @@ public final class Ring {
         listeners.add(listener);
     }
 
+    /** As {@link #listen}, for changes of weights while the ready nodes stay the same. */
+    public void listenToWeights(Runnable listener) {
+        weightListeners.add(listener);
+    }
+
     /** Waits until a node is ready, but not longer than this. */
     public void awaitReady(Duration most) {
-        if (!ready.isEmpty()) {
+        if (!ready().isEmpty()) {
             return;
         }
         var isReady = new CountDownLatch(1);
         Runnable listener =
                 () -> {
-                    if (!ready.isEmpty()) {
+                    if (!ready().isEmpty()) {
                         isReady.countDown();
                     }
                 };
@@ -72,12 +93,20 @@ public final class Ring {
         }
     }
 
-    void changed(Set<String> nowReady) {
-        Set<String> before = ready;
-        if (!before.equals(nowReady)) {
-            ready = Set.copyOf(nowReady);
+    void changed(Routes now) {
+        Map<String, Weight> before = routes.weights();
+        routes = now;
+        if (!before.keySet().equals(ready())) {
+            losses.add(before.keySet().stream().filter(it -> !ready().contains(it)).count());
             listeners.forEach(Runnable::run);
+        } else if (!before.equals(now.weights())) {
+            weightListeners.forEach(Runnable::run);
         }
+    }
+
+    /** How often a node has ceased to be ready. */
+    public long losses() {
+        return losses.sum();
     }
 
     void count(boolean isDetour) {

@@ -19,6 +19,8 @@ public final class MethodCallers {
             culver.mailbox.v1.Directory   | search               | AccountIds
             culver.mailbox.v1.Directory   | lmtp                 | FindRecipient
             culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep
+            culver.mailbox.v1.Weights     | frontend-imap lmtp mailbox search | Follow
+            culver.mailbox.v1.Weights     | mailbox              | ListMoving Preload
             culver.mailbox.v1.Admission   | frontend-imap        | BeginAttempt EndAttempt
             culver.mailbox.v1.Admission   | frontend-imap        | JudgeStranger AddStranger
             culver.mailbox.v1.Admission   | mailbox              | ListHeld Release

@@ -84,6 +84,7 @@ public final class Settings implements AutoCloseable {
                         LoginSettings.class,
                         LimitSettings.class,
                         GuessSettings.class,
+                        HandoverSettings.class,
                         MailboxSettings.class,
                         AccountSettings.class,
                         QuotaSettings.class,
@@ -102,6 +103,10 @@ public final class Settings implements AutoCloseable {
 
     public ServerSettings server() {
         return bound(ServerSettings.class);
+    }
+
+    public HandoverSettings handover() {
+        return bound(HandoverSettings.class).checked();
     }
 
     public ImapSettings imap() {

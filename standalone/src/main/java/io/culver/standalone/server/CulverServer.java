@@ -29,6 +29,7 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.CopyKind;
+import io.culver.standalone.config.HandoverSettings;
 import io.culver.standalone.config.IndexingKind;
 import io.culver.standalone.config.MailboxSettings;
 import io.culver.standalone.config.NumberRange;
@@ -231,19 +232,20 @@ public final class CulverServer implements AutoCloseable {
                         ProcessRole.SEARCH,
                         "culver.search.target",
                         settings.search().target());
-        Nodes peers = mailboxNodes(trust);
-        MailboxService service =
-                mailboxService(
-                        search,
-                        new PeerNodes(peers, it -> Addresses.isHere(it, address), threads()));
+        HandoverSettings times = settings.handover();
+        Nodes nodes = mailboxNodes(trust);
+        var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), threads());
+        MailboxService service = mailboxService(search, peers);
+        var membership = new Membership(times, service.accountsInUse(), nodes, peers, meters);
         warmUp();
         Server server =
                 GrpcServers.network(
                         address,
                         credentials,
-                        trust.guarding(tracing.serving(service.services())),
+                        trust.guarding(membership.beside(tracing.serving(service.services()))),
                         service.threads());
-        closers.add(GrpcServers.closing(server, service::leave));
+        closers.add(GrpcServers.closing(server, service::leave, membership::end));
+        closers.add(membership.join());
         listening.put("mailbox", address);
         startAdministration(service, search);
     }
@@ -432,7 +434,8 @@ public final class CulverServer implements AutoCloseable {
 
     private Nodes nodes(ServiceTrust trust, ProcessRole service, String key, String target) {
         NettyChannelBuilder builder = GrpcServers.networkChannel(target, trust.channel(service));
-        Ring ring = Nodes.ring(builder);
+        Ring ring =
+                service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
         ManagedChannel channel;
         try {
             channel = builder.build();

@@ -122,21 +122,14 @@ final class GrpcServers {
     /**
      * Returns a resource that, when closed, stops accepting calls and waits for the running ones,
      * up to a limit.
-     */
-    static AutoCloseable closing(Server server) {
-        return closing(server, () -> {});
-    }
-
-    /**
-     * As {@link #closing(Server)}.
      *
      * @param leave ends the streams that have no end of their own. It runs after callers were
      *     notified to use other nodes.
      */
-    static AutoCloseable closing(Server server, Runnable leave) {
+    static AutoCloseable closing(Server server, Runnable... leave) {
         return () -> {
             server.shutdown();
-            leave.run();
+            List.of(leave).forEach(Runnable::run);
             if (!server.awaitTermination(DRAIN_SECONDS, TimeUnit.SECONDS)) {
                 server.shutdownNow();
             }

@@ -41,7 +41,7 @@ class ConfigFileTest {
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
-              mailbox: {address: a, port: 3, target: "t:3", retention: 12h, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
+              mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, retention: 12h, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
               search: {address: b, port: 4, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
@@ -165,6 +165,7 @@ class ConfigFileTest {
             assertEquals(
                     new MailboxSettings("a", 3, "t:3", Duration.ofHours(12), 4, 5, 6, "f", "g"),
                     settings.mailbox());
+            assertEquals(new HandoverSettings(seconds(7), seconds(8)), settings.handover());
             assertEquals(new QuotaSettings("10G", "5000", "100"), settings.quota());
             assertEquals(
                     new SearchSettings(

@@ -37,6 +37,7 @@ import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.SearchAdministrationGrpc;
 import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.trust.GrantHeader;
@@ -99,6 +100,7 @@ class StolenFrontEndIT {
     private static final List<ServiceDescriptor> SERVICES =
             List.of(
                     AdmissionGrpc.getServiceDescriptor(),
+                    WeightsGrpc.getServiceDescriptor(),
                     SweepingGrpc.getServiceDescriptor(),
                     DirectoryGrpc.getServiceDescriptor(),
                     MailboxesGrpc.getServiceDescriptor(),
@@ -262,7 +264,7 @@ class StolenFrontEndIT {
             Set<String> open = new TreeSet<>();
             for (var method : methods()) {
                 String name = method.getFullMethodName();
-                if (LOGINS.contains(name)) {
+                if (LOGINS.contains(name) || name.endsWith("Weights/Follow")) {
                     continue;
                 }
                 for (Octets token : List.of(Octets.EMPTY, ofEve, expired)) {

@@ -1,0 +1,87 @@
+package io.culver.proto.routing;
+
+import io.culver.proto.mailbox.v1.FollowWeightRequest;
+import io.culver.proto.mailbox.v1.NodeWeight;
+import io.culver.proto.mailbox.v1.WeightsGrpc;
+import io.grpc.Channel;
+import io.grpc.Context;
+import io.grpc.LoadBalancer;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * Follows the weight of one node while it is connected. Confined to the channel's synchronization
+ * context, in which it also reports.
+ */
+final class WeightStream implements StreamObserver<NodeWeight> {
+    private static final int RETRY_SECONDS = 5;
+
+    private final Channel node;
+    private final LoadBalancer.Helper helper;
+    private final Consumer<Weight> listener;
+
+    /** Not that of the thread: the balancer may run within any call. */
+    private final Context.CancellableContext context = Context.ROOT.withCancellation();
+
+    private boolean hasWeight;
+
+    WeightStream(Channel node, LoadBalancer.Helper helper, Consumer<Weight> listener) {
+        this.node = node;
+        this.helper = helper;
+        this.listener = listener;
+    }
+
+    void open() {
+        if (!context.isCancelled()) {
+            var request = FollowWeightRequest.getDefaultInstance();
+            context.run(() -> WeightsGrpc.newStub(node).follow(request, this));
+        }
+    }
+
+    void close() {
+        context.close();
+    }
+
+    @Override
+    public void onNext(NodeWeight message) {
+        var weight = new Weight(Math.clamp(message.getPercent(), 0, 100), message.getLeaving());
+        whileOpen(() -> {
+            hasWeight = true;
+            listener.accept(weight);
+        });
+    }
+
+    /** A node that reports no weight has the full one. */
+    @Override
+    public void onError(Throwable failure) {
+        whileOpen(() -> {
+            if (!hasWeight) {
+                listener.accept(Weight.FULL);
+            }
+            if (Status.fromThrowable(failure).getCode() != Status.Code.UNIMPLEMENTED) {
+                var _ =
+                        helper.getSynchronizationContext()
+                                .schedule(
+                                        this::open,
+                                        RETRY_SECONDS,
+                                        TimeUnit.SECONDS,
+                                        helper.getScheduledExecutorService());
+            }
+        });
+    }
+
+    /** The node is closing the connection. */
+    @Override
+    public void onCompleted() {}
+
+    private void whileOpen(Runnable step) {
+        helper.getSynchronizationContext()
+                .execute(() -> {
+                    if (!context.isCancelled()) {
+                        step.run();
+                    }
+                });
+    }
+}
