@@ -1,11 +1,20 @@
 package io.culver.perf.people;
 
+import io.culver.perf.day.Command;
+import io.culver.perf.day.Day;
+import io.culver.perf.day.Endpoint;
+import io.culver.perf.day.Figures;
+import io.culver.perf.day.Inboxes;
+import io.culver.perf.day.Login;
+import io.culver.perf.day.Mix;
+import io.culver.perf.day.People;
+import io.culver.perf.day.Servers;
+import io.culver.perf.day.Times;
+import io.culver.perf.day.Trust;
 import io.culver.perf.report.Machine;
 import io.culver.perf.report.ResultsPage;
-import io.culver.perf.report.Samples;
 import io.culver.perf.server.Certificate;
 import io.culver.perf.server.CulverRoles;
-import io.culver.sample.MailGenerator;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
@@ -13,39 +22,24 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Random;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** {@code perf/people}: what each role needs while people are connected and read their mail. */
 public final class PeopleBenchmark {
     private static final int USAGE_ERROR = 2;
-    private static final int SEED = 7;
-
-    /** Different messages of each account; the others are copies. */
-    private static final int DIFFERENT = 20;
-
-    /** Accounts that are filled, and people who connect, at the same time. */
-    private static final int AT_A_TIME = 16;
-
+    private static final String PASSWORD = "correct horse";
+    private static final Duration CONNECT_TIME = Duration.ofMinutes(2);
     private static final Duration WARM_UP = Duration.ofMinutes(1);
     private static final Duration LENGTH = Duration.ofMinutes(3);
 
     private final int people;
     private final int messages;
     private final int connections;
-    private final RandomGenerator random = RandomGenerator.of("L64X128MixRandom");
 
     private PeopleBenchmark(int people, int messages, int connections) {
         this.people = people;
@@ -84,89 +78,72 @@ public final class PeopleBenchmark {
         System.exit(0); // idle connections need not be closed one by one
     }
 
-    static String login(int person) {
-        return "person" + person + "@example.org";
-    }
-
     private String measure(Path home, Path directory) throws Exception {
         Certificate certificate = Certificate.make(directory);
         try (var cassandra = CassandraNode.start(NodeSetting.ofLongLife(CommitLogSync.BATCH));
                 CulverRoles roles =
                         CulverRoles.start(home, directory, cassandra.contactPoint(), certificate)) {
             Map<String, CulverRoles.Use> idle = roles.use();
-            List<byte[]> mail = mail();
-            roles.addAccounts(logins().toList(), hash());
+            List<Login> accounts =
+                    IntStream.range(0, people)
+                            .mapToObj(person ->
+                                    new Login("person" + person + "@example.org", PASSWORD))
+                            .toList();
+            roles.addAccounts(accounts.stream().map(Login::name).toList(), hash());
+            Servers servers =
+                    Servers.of(
+                            List.of(Endpoint.tls(roles.imap())),
+                            List.of(Endpoint.plain(roles.lmtp())),
+                            Trust.all());
             say("filling the accounts");
-            var _ =
-                    forEach(person -> {
-                        ConnectedPerson.fill(login(person), messages, mail, roles.imap());
-                        return person;
-                    });
+            Inboxes.fill(servers, accounts, messages, _ -> {});
             say("connecting");
-            List<ConnectedPerson> connected =
-                    forEach(person ->
-                            new ConnectedPerson(
-                                    login(person), programs(person), messages, roles.imap()));
-            say("working");
-            var hour = new BusyHour(connected, mail, roles.lmtp(), random);
-            var _ = hour.run(WARM_UP);
-            Map<String, CulverRoles.Use> before = roles.use();
-            Samples took = Samples.of(hour.run(LENGTH));
-            return table(idle, before, roles.use(), took);
+            int programs = Math.min(people, connections);
+            try (Day day =
+                    Day.start(
+                            servers,
+                            new People(accounts, programs, programs, connections - programs))) {
+                day.awaitConnected(CONNECT_TIME);
+                say("working");
+                var _ = work(day, WARM_UP);
+                Map<String, CulverRoles.Use> before = roles.use();
+                Times took = work(day, LENGTH);
+                return table(idle, before, roles.use(), took);
+            }
         }
     }
 
-    /** Some have one more than others. */
-    private int programs(int person) {
-        return connections / people + (person < connections % people ? 1 : 0);
+    /** Runs the busiest seconds of a day. All people are connected, so nobody logs in. */
+    private Times work(Day day, Duration length) throws InterruptedException {
+        Mix mix = Mix.PROVIDER.without(Command.LOGIN);
+        Figures before = day.figures();
+        day.pace(mix, mix.busiestSecond(people));
+        Thread.sleep(length);
+        day.pause();
+        Figures figures = day.figures().since(before);
+        if (figures.failures() > 0) {
+            throw new IllegalStateException("commands failed: " + figures.incidents());
+        }
+        return figures.all();
     }
 
     private static void say(String progress) {
         System.err.println("people: " + progress + " ...");
     }
 
-    private Stream<String> logins() {
-        return IntStream.range(0, people).mapToObj(PeopleBenchmark::login);
-    }
-
-    private static List<byte[]> mail() {
-        var generator = new MailGenerator(new Random(SEED));
-        return Stream.generate(() -> generator.next().octets()).limit(DIFFERENT).toList();
-    }
-
     /** A digest, so that logging in takes no time of its own. */
     private static String hash() throws Exception {
         byte[] digest =
                 MessageDigest.getInstance("SHA-256")
-                        .digest(ConnectedPerson.PASSWORD.getBytes(StandardCharsets.UTF_8));
+                        .digest(PASSWORD.getBytes(StandardCharsets.UTF_8));
         return "{SHA256}" + Base64.getEncoder().encodeToString(digest);
-    }
-
-    @FunctionalInterface
-    private interface Step<T> {
-        T of(int person);
-    }
-
-    private <T> List<T> forEach(Step<T> step) throws Exception {
-        try (ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME)) {
-            List<Future<T>> begun = new ArrayList<>(people);
-            for (int i = 0; i < people; i++) {
-                int person = i;
-                begun.add(threads.submit(() -> step.of(person)));
-            }
-            List<T> done = new ArrayList<>(people);
-            for (Future<T> one : begun) {
-                done.add(one.get());
-            }
-            return Collections.unmodifiableList(done);
-        }
     }
 
     private static String table(
             Map<String, CulverRoles.Use> idle,
             Map<String, CulverRoles.Use> before,
             Map<String, CulverRoles.Use> after,
-            Samples took) {
+            Times took) {
         var text = new StringBuilder();
         text.append(
                 """
@@ -191,8 +168,8 @@ public final class PeopleBenchmark {
                         Locale.ROOT,
                         "\n%d commands and deliveries; half of them took less than %.1f ms, 99 %% less than %.0f ms.\n",
                         took.count(),
-                        took.median(),
-                        took.percentile(0.99)));
+                        took.percentile(50),
+                        took.percentile(99)));
         return text.toString();
     }
 

@@ -35,6 +35,7 @@ public final class ImapClient implements AutoCloseable {
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int SMALL_BUFFER = 2048;
 
     private Socket socket;
     private OutputStream out;
@@ -43,11 +44,20 @@ public final class ImapClient implements AutoCloseable {
     private int commands;
 
     private ImapClient(Socket socket) throws IOException {
+        this(socket, ResponseReader.INITIAL_BUFFER);
+    }
+
+    private ImapClient(Socket socket, int buffer) throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(Math.toIntExact(TIMEOUT.toMillis()));
         this.out = socket.getOutputStream();
-        this.in = new ResponseReader(socket.getInputStream());
+        this.in = new ResponseReader(socket.getInputStream(), buffer);
+    }
+
+    /** Uses an open connection. Starts with a small buffer, so that a load can hold thousands. */
+    public static ImapClient over(Socket socket) throws IOException {
+        return new ImapClient(socket, SMALL_BUFFER);
     }
 
     /** Connects without TLS. The greeting is the first response to read. */
@@ -293,7 +303,8 @@ public final class ImapClient implements AutoCloseable {
         return new RunningIdle(this, tag);
     }
 
-    private static String quoted(String text) {
+    /** A quoted string. RFC 9051 §4.3 */
+    public static String quoted(String text) {
         return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
     }
 

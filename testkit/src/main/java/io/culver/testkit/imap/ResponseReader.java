@@ -10,7 +10,7 @@ import java.util.Arrays;
  * the response.
  */
 final class ResponseReader {
-    private static final int INITIAL_BUFFER = 64 * 1024;
+    static final int INITIAL_BUFFER = 64 * 1024;
 
     /**
      * Enough for a message of 100 MB. A longer response fails the test instead of exhausting
@@ -19,14 +19,21 @@ final class ResponseReader {
     private static final int MAX_RESPONSE = 128 * 1024 * 1024;
 
     private final InputStream in;
-    private byte[] buffer = new byte[INITIAL_BUFFER];
+    private final int spare; // the room that the buffer has at first, and gains when it grows
+    private byte[] buffer;
     private int start; // of the response being read
     private int end; // of what has been received
     private int line; // start of the line being scanned, after the last literal
     private int scan; // there is no CRLF between line and scan
 
     ResponseReader(InputStream in) {
+        this(in, INITIAL_BUFFER);
+    }
+
+    ResponseReader(InputStream in, int spare) {
         this.in = in;
+        this.spare = spare;
+        this.buffer = new byte[spare];
     }
 
     /**
@@ -81,7 +88,7 @@ final class ResponseReader {
 
     private void fill() throws IOException {
         if (end == buffer.length) {
-            ensureCapacity(end - start + INITIAL_BUFFER);
+            ensureCapacity(end - start + spare);
         }
         int count = in.read(buffer, end, buffer.length - end);
         if (count < 0) {
@@ -98,7 +105,7 @@ final class ResponseReader {
         if (needed > MAX_RESPONSE) {
             throw new IOException("response of more than " + MAX_RESPONSE + " octets");
         }
-        int length = Math.max(needed + INITIAL_BUFFER, Math.min(2 * (end - start), MAX_RESPONSE));
+        int length = Math.max(needed + spare, Math.min(2 * (end - start), MAX_RESPONSE));
         byte[] target = length > buffer.length ? new byte[length] : buffer;
         System.arraycopy(buffer, start, target, 0, end - start);
         buffer = target;

@@ -13,11 +13,19 @@ import java.net.Socket;
 
 /** An LMTP client that sends what a test wants. */
 public final class LmtpClient implements AutoCloseable {
+    /** What {@link #reply} returns after the server has closed the connection. */
+    public static final String CLOSED = "(closed)";
+
     private Socket socket;
     private BufferedReader replies;
 
     public LmtpClient(InetSocketAddress server) throws IOException {
-        socket = new Socket(server.getAddress(), server.getPort());
+        this(new Socket(server.getAddress(), server.getPort()));
+    }
+
+    /** Uses an open connection. */
+    public LmtpClient(Socket socket) throws IOException {
+        this.socket = socket;
         socket.setSoTimeout(120_000);
         replies = replies(socket);
     }
@@ -37,10 +45,10 @@ public final class LmtpClient implements AutoCloseable {
         socket.getOutputStream().write(octets.getBytes(ISO_8859_1));
     }
 
-    /** The next line; "(closed)" at the end. */
+    /** The next line; {@link #CLOSED} at the end. */
     public String reply() throws IOException {
         String line = replies.readLine();
-        return line == null ? "(closed)" : line;
+        return line == null ? CLOSED : line;
     }
 
     /** Reads the greeting and begins a session. */
@@ -57,6 +65,11 @@ public final class LmtpClient implements AutoCloseable {
     public String deliver(String recipient, byte[] message) throws IOException {
         send("MAIL FROM:<eve@example.com>\r\nRCPT TO:<" + recipient + ">\r\nDATA\r\n");
         play("S: 250\nS: 250\nS: 354");
+        return sendMessage(message);
+    }
+
+    /** Sends a message after DATA was accepted, and returns the reply. */
+    public String sendMessage(byte[] message) throws IOException {
         var sent = new ByteArrayOutputStream(message.length + 3);
         boolean isLineStart = true;
         for (byte octet : message) {

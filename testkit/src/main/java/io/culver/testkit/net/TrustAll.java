@@ -26,7 +26,8 @@ public final class TrustAll implements X509TrustManager {
         return encrypted;
     }
 
-    private static SSLSocketFactory socketFactory(KeyManager... own) {
+    /** Makes TLS sockets that accept any certificate. */
+    public static SSLSocketFactory socketFactory(KeyManager... own) {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own, new TrustManager[] {new TrustAll()}, null);
