@@ -12,6 +12,7 @@ import io.culver.imap.session.CommandTimer;
 import io.culver.imap.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
@@ -55,7 +56,12 @@ public final class ImapFrontend implements AutoCloseable {
             MeterRegistry meters,
             Tracer tracer) {
         timer = Executors.newSingleThreadScheduledExecutor();
-        store = new GrpcMailStore(services, opIds, timer, meters);
+        var backoff =
+                new Backoff(
+                        Backoff::park,
+                        random,
+                        meters.counter("imap_call_retries_total")::increment);
+        store = new GrpcMailStore(services, opIds, backoff, timer, meters);
         var hits = new LimitHits(meters);
         var admission =
                 new AdmissionControl(

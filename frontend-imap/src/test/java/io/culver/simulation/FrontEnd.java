@@ -28,6 +28,7 @@ import io.culver.imap.session.CommandTimer;
 import io.culver.imap.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.model.admission.GuessMemory;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.routing.Nodes;
 import io.culver.simulation.time.Scheduler;
 import io.culver.simulation.time.SimulatedProcess;
@@ -61,7 +62,8 @@ public final class FrontEnd {
         this.process = process;
         var meters = new SimpleMeterRegistry();
         var hits = new LimitHits(meters);
-        var store = new GrpcMailStore(services, this::newOp, process.threads(), meters);
+        var backoff = new Backoff(scheduler::sleep, scheduler.random(), () -> {});
+        var store = new GrpcMailStore(services, this::newOp, backoff, process.threads(), meters);
         var admission =
                 new AdmissionControl(
                         AdmissionConfig.STANDARD,

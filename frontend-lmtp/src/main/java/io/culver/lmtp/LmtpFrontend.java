@@ -10,12 +10,14 @@ import io.culver.lmtp.session.Deliveries;
 import io.culver.lmtp.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.model.sieve.MailFilter;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
@@ -46,7 +48,12 @@ public final class LmtpFrontend implements AutoCloseable {
             Supplier<OpId> ids,
             Clock clock,
             MeterRegistry meters) {
-        var calls = new Calls(ids, meters.counter("lmtp_call_retries_total")::increment);
+        var backoff =
+                new Backoff(
+                        Backoff::park,
+                        new SplittableRandom(clock.millis()),
+                        meters.counter("lmtp_call_retries_total")::increment);
+        var calls = new Calls(ids, backoff);
         var store = new GrpcMailStore(services, calls);
         outbox = new Outbox(relay, meters);
         deliveries =

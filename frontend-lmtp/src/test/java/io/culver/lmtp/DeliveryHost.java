@@ -24,6 +24,7 @@ import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.FetchRequest;
@@ -57,6 +58,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -173,7 +175,10 @@ final class DeliveryHost implements AutoCloseable {
     /** The accounts as the LMTP server sees them. */
     MailStore accounts() {
         return new GrpcMailStore(
-                Nodes.one(channel), new Calls(() -> new OpId(UUID.randomUUID()), () -> {}));
+                Nodes.one(channel),
+                new Calls(
+                        () -> new OpId(UUID.randomUUID()),
+                        new Backoff(Backoff::park, new Random(1), () -> {})));
     }
 
     /** Gives an account its only Sieve script, which is active. */

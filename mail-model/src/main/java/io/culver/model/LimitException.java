@@ -1,5 +1,6 @@
 package io.culver.model;
 
+import java.time.Duration;
 import java.util.Locale;
 
 /** A refusal because a limit was reached. Metrics count these by the name of the limit. */
@@ -14,7 +15,12 @@ public final class LimitException extends MailException {
      * @param limit a constant of the service's enum of limits
      */
     public LimitException(Enum<?> limit, MailError error, String text) {
-        super(error, text);
+        this(limit, error, text, Duration.ZERO);
+    }
+
+    /** A refusal that sheds load, with the time to wait. */
+    public LimitException(Enum<?> limit, MailError error, String text, Duration retryAfter) {
+        super(error, text, retryAfter);
         this.limit = limit.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -8,10 +8,12 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Translates refusals to gRPC statuses and back. The status code is approximate, for tools that
@@ -20,6 +22,9 @@ import java.util.stream.Stream;
 public final class GrpcErrors {
     private static final Metadata.Key<String> ERROR =
             Metadata.Key.of("culver-error", Metadata.ASCII_STRING_MARSHALLER);
+
+    private static final Metadata.Key<String> RETRY_AFTER =
+            Metadata.Key.of("culver-retry-after-seconds", Metadata.ASCII_STRING_MARSHALLER);
 
     /** Causes of a failure that are examined: their chain may be a circle. */
     private static final int CAUSES = 10;
@@ -30,13 +35,19 @@ public final class GrpcErrors {
         return status(refusal).asRuntimeException(trailers(refusal));
     }
 
+    /** Overload is not sent as UNAVAILABLE, after which earlier versions repeat reads at once. */
     static Status status(MailException refusal) {
-        return code(refusal.error()).toStatus().withDescription(refusal.getMessage());
+        Status.Code code =
+                refusal.isOverload() ? Status.Code.RESOURCE_EXHAUSTED : code(refusal.error());
+        return code.toStatus().withDescription(refusal.getMessage());
     }
 
     static Metadata trailers(MailException refusal) {
         Metadata trailers = new Metadata();
         trailers.put(ERROR, refusal.error().name());
+        if (refusal.isOverload()) {
+            trailers.put(RETRY_AFTER, Long.toString(refusal.retryAfter().toSeconds()));
+        }
         return trailers;
     }
 
@@ -151,7 +162,14 @@ public final class GrpcErrors {
         String text = Objects.requireNonNullElse(failure.getStatus().getDescription(), "refused");
         return Arrays.stream(MailError.values())
                 .filter(error -> error.name().equals(name))
-                .map(error -> new MailException(error, text))
+                .map(error -> new MailException(error, text, retryAfter(trailers)))
                 .findFirst();
+    }
+
+    private static Duration retryAfter(@Nullable Metadata trailers) {
+        String seconds = trailers == null ? null : trailers.get(RETRY_AFTER);
+        return seconds != null && seconds.matches("[0-9]{1,4}")
+                ? Duration.ofSeconds(Long.parseLong(seconds))
+                : Duration.ZERO;
     }
 }

@@ -10,6 +10,7 @@ import io.culver.model.login.Identity;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
 import io.culver.proto.LoginCodec;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
@@ -40,10 +41,11 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
     public GrpcMailStore(
             Nodes nodes,
             Supplier<OpId> opIds,
+            Backoff backoff,
             ScheduledExecutorService timer,
             MeterRegistry meters) {
         this.nodes = nodes;
-        this.calls = new Calls(opIds, meters.counter("imap_call_retries_total")::increment);
+        this.calls = new Calls(opIds, backoff);
         var logins =
                 new GrantedLogins(nodes, timer, FrontendLimits.GRANT_CHECK, this::renewed, meters);
         this.subscriptions = new ChangeSubscriptions(nodes, timer, logins, meters);

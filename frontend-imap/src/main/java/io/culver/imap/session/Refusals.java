@@ -48,13 +48,12 @@ final class Refusals {
      * one.
      */
     static Reply replyToLogin(MailException refusal) {
-        return refusal.error() == MailError.AUTHENTICATION_FAILED
-                ? replyTo(refusal)
-                : Reply.no(
-                        UNAVAILABLE,
-                        isFlood(refusal)
-                                ? TOO_MANY_LOGINS + "; try again in 30 seconds"
-                                : "Temporarily unavailable");
+        if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
+            return replyTo(refusal);
+        }
+        return isFlood(refusal)
+                ? Reply.no(UNAVAILABLE, TOO_MANY_LOGINS + "; try again in 30 seconds")
+                : unavailable(refusal);
     }
 
     /** Other reasons, such as the outage of a directory, are not for clients without a login. */
@@ -83,8 +82,13 @@ final class Refusals {
             case OUTCOME_UNKNOWN ->
                     new Reply.Disconnect(
                             Status.bye(UNAVAILABLE, "Outcome unknown; reconnect and check"));
-            case UNAVAILABLE -> Reply.no(UNAVAILABLE, "Temporarily unavailable");
+            case UNAVAILABLE -> unavailable(refusal);
         };
+    }
+
+    private static Reply unavailable(MailException refusal) {
+        long seconds = refusal.retryAfter().toSeconds();
+        return Reply.no(UNAVAILABLE, "Temporarily unavailable; retry in " + seconds + " seconds");
     }
 
     /**

@@ -217,11 +217,13 @@ class HostileLoginTest {
         for (int i = 0; i < 2 * FrontendLimits.FAILED_LOGINS; i++) {
             String password = i % 2 == 0 ? CulverHost.PASSWORD : "wrong " + i;
             assertEquals(
-                    "NO [UNAVAILABLE] Temporarily unavailable",
+                    "NO [UNAVAILABLE] Temporarily unavailable; retry in 10 seconds",
                     client.login(HOST.login(), password).status());
         }
         String initial = "AUTHENTICATE PLAIN " + plain(HOST.login());
-        assertEquals("NO [UNAVAILABLE] Temporarily unavailable", client.command(initial).status());
+        assertEquals(
+                "NO [UNAVAILABLE] Temporarily unavailable; retry in 10 seconds",
+                client.command(initial).status());
         HOST.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.OK);
         assertTrue(client.login(HOST.login(), CulverHost.PASSWORD).isOk());
         assertEquals(delays, HOST.hits("login-delay"));

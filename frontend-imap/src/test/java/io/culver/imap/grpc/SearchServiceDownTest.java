@@ -26,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Rule J10.
  */
 class SearchServiceDownTest {
-    private static final String UNAVAILABLE = "NO [UNAVAILABLE] Temporarily unavailable";
+    private static final String UNAVAILABLE =
+            "NO [UNAVAILABLE] Temporarily unavailable; retry in 10 seconds";
 
     private final CulverHost host = new CulverHost(Optional.empty());
     private ImapClient client;

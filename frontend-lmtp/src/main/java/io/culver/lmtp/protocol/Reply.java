@@ -1,5 +1,6 @@
 package io.culver.lmtp.protocol;
 
+import io.culver.model.MailException;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -14,6 +15,14 @@ public record Reply(int code, String status, String text) {
     /** Mail cannot be delivered now; the MTA tries again later. */
     public static final Reply UNAVAILABLE =
             new Reply(451, "4.3.0", "Mailboxes are unavailable; try again later");
+
+    /** As {@link #UNAVAILABLE}, with the time to wait if the mailbox service has named one. */
+    public static Reply unavailable(MailException refusal) {
+        long seconds = refusal.retryAfter().toSeconds();
+        return refusal.isOverload()
+                ? new Reply(451, "4.3.2", "Mailboxes are busy; retry in " + seconds + " seconds")
+                : UNAVAILABLE;
+    }
 
     public static Reply ok(String status, String text) {
         return new Reply(250, status, text);

@@ -77,7 +77,7 @@ public final class Deliveries implements AutoCloseable {
                             .map(Deliveries::refusal)
                             .orElseGet(() -> Reply.ok("2.0.0", "Delivered"));
         } catch (MailException refusal) {
-            reply = reply(refusal.error());
+            reply = reply(refusal);
         } catch (RedirectDeferredException deferred) {
             reply = new Reply(451, "4.4.1", "The relay is unavailable; try again later");
         } catch (RuntimeException fault) {
@@ -106,7 +106,8 @@ public final class Deliveries implements AutoCloseable {
     }
 
     /** The reply for a refused delivery. */
-    private Reply reply(MailError error) {
+    private Reply reply(MailException refusal) {
+        MailError error = refusal.error();
         if (error == MailError.OVER_QUOTA) {
             return rejectsOverQuota
                     ? new Reply(552, "5.2.2", "The mailbox is full")
@@ -114,7 +115,7 @@ public final class Deliveries implements AutoCloseable {
         }
         return error == MailError.TOO_BIG
                 ? new Reply(552, "5.3.4", "The message is too large")
-                : Reply.UNAVAILABLE;
+                : Reply.unavailable(refusal);
     }
 
     @Override

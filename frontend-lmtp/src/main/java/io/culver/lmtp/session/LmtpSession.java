@@ -266,6 +266,7 @@ public final class LmtpSession {
                     throw new RefusedException(451, "4.4.3", String.valueOf(e.getMessage()));
                 }
                 current.storeIsAway();
+                throw new RefusedException(Reply.unavailable(e));
             }
         }
         throw new RefusedException(Reply.UNAVAILABLE);

@@ -21,6 +21,21 @@ public final class CallLimits {
     /** The time after which no further attempt begins: enough for three that time out. */
     static final Duration ATTEMPTS_TIME = Duration.ofSeconds(25);
 
+    /** The pause before the second retry; it doubles with each further one. The first has none. */
+    static final Duration FIRST_PAUSE = Duration.ofMillis(50);
+
+    /** The longest time to wait that a call waits itself. Longer ones are left to the client. */
+    static final Duration OVERLOAD_PAUSE = Duration.ofSeconds(2);
+
+    /** Retries of one call that an overloaded node refuses. */
+    static final int OVERLOAD_RETRIES = 2;
+
+    /** Calls that earn one retry of a refused call. */
+    static final int CALLS_PER_RETRY = 10;
+
+    /** Retries of refused calls that can be saved up, for a node that stalls for a moment. */
+    static final int RETRY_BURST = 500;
+
     /**
      * An upload that is held in memory, so that it can be repeated at another node: nearly all
      * messages are smaller.

@@ -26,21 +26,17 @@ import java.util.function.Supplier;
  */
 public final class Calls {
     private final Supplier<OpId> opIds;
-    private final Runnable onRetry;
+    private final Backoff backoff;
 
-    /**
-     * Makes calls whose changes get these operation ids.
-     *
-     * @param onRetry runs before each retry
-     */
-    public Calls(Supplier<OpId> opIds, Runnable onRetry) {
+    /** Makes calls whose changes get these operation ids. */
+    public Calls(Supplier<OpId> opIds, Backoff backoff) {
         this.opIds = opIds;
-        this.onRetry = onRetry;
+        this.backoff = backoff;
     }
 
     /** The same calls with another source of operation ids. */
     public Calls with(Supplier<OpId> others) {
-        return new Calls(others, onRetry);
+        return new Calls(others, backoff);
     }
 
     public OpId nextOpId() {
@@ -48,7 +44,8 @@ public final class Calls {
     }
 
     private Retries retries() {
-        return new Retries(onRetry);
+        backoff.countCall();
+        return new Retries(backoff);
     }
 
     /**

@@ -4,24 +4,22 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
 import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 
 /**
  * Decides whether a failed call is retried. When a node is lost, the retry goes to the node that
- * serves its accounts from then on.
+ * serves its accounts from then on. A node that refuses a call gets the retry itself: another one
+ * would have to load the account.
  */
 final class Retries {
-    private final Runnable onRetry;
+    private final Backoff backoff;
     private long since = System.nanoTime();
     private int attempts = 1;
     private boolean mayBeDone;
 
-    /**
-     * The budget of one call.
-     *
-     * @param onRetry runs before each retry
-     */
-    Retries(Runnable onRetry) {
-        this.onRetry = onRetry;
+    /** The retries of one call. */
+    Retries(Backoff backoff) {
+        this.backoff = backoff;
     }
 
     /** Resets the retry budget after progress. */
@@ -36,7 +34,8 @@ final class Retries {
      */
     void afterRead(StatusRuntimeException failure) {
         RuntimeException meaning = GrpcErrors.fromRead(failure);
-        if (!GrpcErrors.isNodeLost(failure) || !retry()) {
+        boolean isTransient = GrpcErrors.isNodeLost(failure) || isOverload(meaning);
+        if (!isTransient || !retry(meaning, GrpcErrors.refusal(failure).isPresent())) {
             throw meaning;
         }
     }
@@ -54,7 +53,7 @@ final class Retries {
         boolean isUnknown = isUnknown(meaning);
         mayBeDone |= isUnknown;
         boolean isTransient = isUnknown || is(MailError.UNAVAILABLE, meaning);
-        if (!isTransient || !retry()) {
+        if (!isTransient || !retry(meaning, !isUnknown)) {
             throw mayBeDone ? unknown() : meaning;
         }
     }
@@ -72,14 +71,53 @@ final class Retries {
         return mayBeDone;
     }
 
-    private boolean retry() {
+    /**
+     * Pauses, and returns whether to retry.
+     *
+     * @param isRefused whether a node has answered, so that a retry adds to its load
+     */
+    private boolean retry(RuntimeException meaning, boolean isRefused) {
         boolean isLate = System.nanoTime() - since > CallLimits.ATTEMPTS_TIME.toNanos();
         if (isLate || attempts == CallLimits.ATTEMPTS) {
             return false;
         }
-        attempts++;
-        onRetry.run();
+        boolean isAllowed =
+                (meaning instanceof MailException refusal && refusal.isOverload())
+                        ? pauseAfterOverload(refusal.retryAfter())
+                        : pauseAfterFailure(isRefused);
+        if (isAllowed) {
+            attempts++;
+            backoff.countRetry();
+        }
+        return isAllowed;
+    }
+
+    /** The first attempt also pauses if it is the last: many clients retry at once after NO. */
+    private boolean pauseAfterOverload(Duration wait) {
+        if (wait.compareTo(CallLimits.OVERLOAD_PAUSE) > 0) {
+            return false;
+        }
+        boolean isAllowed =
+                mayBeDone || (attempts <= CallLimits.OVERLOAD_RETRIES && backoff.trySpend());
+        if (isAllowed || attempts == 1) {
+            backoff.pauseAbout(wait);
+        }
+        return isAllowed;
+    }
+
+    /** Retries that resolve an unknown outcome, or reach the next node, need no budget. */
+    private boolean pauseAfterFailure(boolean isRefused) {
+        if (isRefused && !mayBeDone && !backoff.trySpend()) {
+            return false;
+        }
+        if (attempts > 1) {
+            backoff.pauseAbout(CallLimits.FIRST_PAUSE.multipliedBy(1L << (attempts - 2)));
+        }
         return true;
+    }
+
+    private static boolean isOverload(RuntimeException meaning) {
+        return meaning instanceof MailException refusal && refusal.isOverload();
     }
 
     private static boolean is(MailError error, RuntimeException failure) {

@@ -20,6 +20,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class BrokenConnectionTest {
     private final AtomicInteger retries = new AtomicInteger();
     private final Calls calls =
-            new Calls(() -> new OpId(UUID.randomUUID()), retries::incrementAndGet);
+            new Calls(
+                    () -> new OpId(UUID.randomUUID()),
+                    new Backoff(Backoff::park, new Random(1), retries::incrementAndGet));
 
     /** As gRPC's Netty transport reports them. */
     private static List<Status> losses() {

@@ -10,13 +10,17 @@ import io.culver.model.OpId;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.grpc.Status;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -38,7 +42,17 @@ class CallsTest {
         throw GrpcErrors.toStatus(new MailException(MailError.UNAVAILABLE, "busy"));
     }
 
-    private final Calls calls = new Calls(() -> new OpId(UUID.randomUUID()), () -> {});
+    private static String overloaded() {
+        throw GrpcErrors.toStatus(
+                new MailException(MailError.UNAVAILABLE, "busy", Duration.ofSeconds(2)));
+    }
+
+    private final List<Duration> pauses = new ArrayList<>();
+    private final AtomicInteger retries = new AtomicInteger();
+    private final Calls calls =
+            new Calls(
+                    () -> new OpId(UUID.randomUUID()),
+                    new Backoff(pauses::add, new Random(1), retries::incrementAndGet));
     private final Set<ByteString> ids = new HashSet<>();
     private final List<Boolean> marks = new ArrayList<>();
 
@@ -60,6 +74,37 @@ class CallsTest {
                                         answering(answers),
                                         it -> it.equals("done")))
                 .error();
+    }
+
+    @Test
+    void pausesAfterOverloadAndPassesOnTheTimeToWait() {
+        var refusal = assertThrows(MailException.class, () -> calls.read(CallsTest::overloaded));
+
+        assertEquals(MailError.UNAVAILABLE, refusal.error());
+        assertEquals(Duration.ofSeconds(2), refusal.retryAfter());
+        assertEquals(CallLimits.OVERLOAD_RETRIES, retries.get());
+        assertEquals(retries.get(), pauses.stream().filter(it -> it.toMillis() >= 1000).count());
+    }
+
+    @Test
+    void retriesAddATenthToALastingOverload() {
+        for (int i = 0; i < 1000; i++) {
+            assertThrows(MailException.class, () -> calls.read(CallsTest::overloaded));
+        }
+        retries.set(0);
+        for (int i = 0; i < 1000; i++) {
+            assertThrows(MailException.class, () -> calls.read(CallsTest::overloaded));
+        }
+
+        assertEquals(100, retries.get());
+    }
+
+    @Test
+    void overloadAfterALostCallHasAnUnknownOutcome() {
+        List<Supplier<String>> answers = new ArrayList<>(List.of(CallsTest::lost));
+        answers.addAll(Collections.nCopies(CallLimits.ATTEMPTS, CallsTest::overloaded));
+
+        assertEquals(MailError.OUTCOME_UNKNOWN, failure(answers));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.DataSize;
 import io.culver.model.Flags;
 import io.culver.model.OpId;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +39,10 @@ class LocalCallThreadsTest {
     private final List<Thread> handled = Collections.synchronizedList(new ArrayList<>());
 
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Calls calls = new Calls(() -> new OpId(UUID.randomUUID()), () -> {});
+    private final Calls calls =
+            new Calls(
+                    () -> new OpId(UUID.randomUUID()),
+                    new Backoff(Backoff::park, new Random(1), () -> {}));
     private final String name = UUID.randomUUID().toString();
     private final Server server =
             GrpcServers.inProcess(

@@ -1,0 +1,65 @@
+package io.culver.proto.client;
+
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/**
+ * The pauses and the budget for the retries of all calls of one front end. Thread-safe.
+ *
+ * <p>Each call adds one to the budget, and each retry of a refused call takes {@link
+ * CallLimits#CALLS_PER_RETRY}. So retries add a tenth to a lasting overload.
+ */
+public final class Backoff {
+    private static final int FULL = CallLimits.RETRY_BURST * CallLimits.CALLS_PER_RETRY;
+
+    private final Consumer<Duration> pause;
+    private final RandomGenerator random;
+    private final Runnable onRetry;
+    private final AtomicInteger budget = new AtomicInteger(FULL);
+
+    /**
+     * @param pause blocks for the given time
+     * @param onRetry runs before each retry
+     */
+    public Backoff(Consumer<Duration> pause, RandomGenerator random, Runnable onRetry) {
+        this.pause = pause;
+        this.random = random;
+        this.onRetry = onRetry;
+    }
+
+    /** Pauses in real time. Ends early if the thread is interrupted. */
+    public static void park(Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
+    }
+
+    void countCall() {
+        if (budget.get() < FULL) {
+            budget.incrementAndGet();
+        }
+    }
+
+    /** Takes one retry from the budget; false if it has none. */
+    boolean trySpend() {
+        int cost = CallLimits.CALLS_PER_RETRY;
+        return budget.getAndUpdate(left -> left >= cost ? left - cost : left) >= cost;
+    }
+
+    /** Pauses for 50 to 150 % of this time, so that calls that failed together return apart. */
+    void pauseAbout(Duration time) {
+        pause.accept(time.multipliedBy(percent()).dividedBy(100));
+    }
+
+    private synchronized int percent() {
+        return random.nextInt(50, 151);
+    }
+
+    void countRetry() {
+        onRetry.run();
+    }
+}
