@@ -54,6 +54,26 @@ tests:
               summary: Too many accounts wait to be loaded at a
               runbook: docs/repair.md#accounts-do-not-fit
       - {alertname: CulverLoadsRefused, eval_time: 30m, exp_alerts: []}
+  - name: refusals name their cause
+    interval: 1m
+    input_series:
+      - {series: 'culver_limit_hits_total{instance="a", limit="slow-store"}', values: '0+60x10'}
+      - {series: 'culver_limit_hits_total{instance="b", limit="overload"}', values: '0+60x10'}
+    alert_rule_test:
+      - alertname: CulverStoreSlow
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: Cassandra answers a too slowly, so calls are refused
+              runbook: docs/repair.md#slow-store
+      - alertname: CulverOverloaded
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: b}
+            exp_annotations:
+              summary: b gets more calls than it can serve
+              runbook: docs/repair.md#overload
   - name: a store that fails is noticed within minutes, single failures are not
     interval: 1m
     input_series:

@@ -18,6 +18,22 @@ groups:
         annotations:
           summary: "More than a tenth of the calls at {{ $labels.instance }} fail"
           runbook: docs/repair.md#store-unavailable
+      - alert: CulverStoreSlow
+        expr: >-
+          sum by (instance) (rate(culver_limit_hits_total{limit="slow-store"}[2m])) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "Cassandra answers {{ $labels.instance }} too slowly, so calls are refused"
+          runbook: docs/repair.md#slow-store
+      - alert: CulverOverloaded
+        expr: >-
+          sum by (instance) (rate(culver_limit_hits_total{limit="overload"}[2m])) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} gets more calls than it can serve"
+          runbook: docs/repair.md#overload
       # The embedded store needs 64 MiB for changes, also on a small disk.
       - alert: CulverDiskNearlyFull
         expr: >-

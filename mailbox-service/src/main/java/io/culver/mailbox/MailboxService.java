@@ -12,6 +12,7 @@ import io.culver.mailbox.grpc.MisroutedCalls;
 import io.culver.mailbox.grpc.SearchAdministrationGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.grpc.SweepingGrpcService;
+import io.culver.mailbox.grpc.WorkInterceptor;
 import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.owner.AccountOwners;
@@ -28,6 +29,8 @@ import io.culver.mailbox.usecase.ResyncAccounts;
 import io.culver.mailbox.usecase.SweepRounds;
 import io.culver.mailbox.usecase.TextSearch;
 import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.work.Step;
+import io.culver.mailbox.work.Workload;
 import io.culver.proto.routing.Nodes;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -101,7 +104,9 @@ public final class MailboxService implements AutoCloseable {
         Store store = SharedWithAnyone.in(EquivalentNames.in(plainStore, forms), clock);
         var node = new NodeEnvironment(config, store, peers, threads, clock, random, meters);
         owners = owners(node, new OwnerMetrics(meters, tracer));
-        watches = new Watches(owners, threads.calls(), meters);
+        var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
+        Executor background = workload.inBackground(threads.calls());
+        watches = new Watches(owners, background, meters);
         followOtherNodes(peers);
         var streaming = new Streaming(threads.calls());
         var files = new FileChunks(store.blobs(), threads.calls());
@@ -109,7 +114,7 @@ public final class MailboxService implements AutoCloseable {
         directory = new DirectoryParts(node, identities, owners, watches, indexCopies);
         Accounts accounts = directory.accounts();
         var mail = new MailParts(node, owners, textSearch);
-        startSweeping(node, indexCopies);
+        startSweeping(node, indexCopies, background);
         var forNodes = new ArrayList<>(mail.forNodes(watches));
         forNodes.addAll(directory.forNodes());
         forNodes.add(new SweepingGrpcService(owners::sweep, config.sweptPerSecond() > 0));
@@ -120,6 +125,7 @@ public final class MailboxService implements AutoCloseable {
                 nodes -> new SearchAdministrationGrpcService(accounts, owners, nodes, streaming);
         var checks =
                 List.of(
+                        new WorkInterceptor(workload),
                         new MisroutedCalls(peers, meters),
                         new GrantCheck(directory.grants(), clock, meters));
         services = new GuardedServices(forNodes, forOperators, checks, meters);
@@ -155,7 +161,7 @@ public final class MailboxService implements AutoCloseable {
         threads.every(Duration.ofSeconds(1), announcements::tick);
     }
 
-    private void startSweeping(NodeEnvironment node, IndexCopies indexCopies) {
+    private void startSweeping(NodeEnvironment node, IndexCopies indexCopies, Executor background) {
         int perSecond = node.config().sweptPerSecond();
         if (perSecond > 0) {
             var rounds =
@@ -165,10 +171,10 @@ public final class MailboxService implements AutoCloseable {
                             new AccountRemoval(node.store(), owners, indexCopies),
                             node.peers(),
                             node.clock(),
-                            threads::pause,
+                            time -> Step.pause(0, () -> threads.pause(time)),
                             Duration.ofSeconds(1).dividedBy(perSecond),
                             node.meters());
-            threads.calls().execute(rounds::run);
+            background.execute(rounds::run);
         }
     }
 

@@ -1,6 +1,5 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.model.MailException;
 import io.culver.proto.GrpcErrors;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
@@ -60,14 +59,16 @@ public final class MetricsInterceptor implements ServerInterceptor {
         }
     }
 
-    /** The {@link io.culver.model.MailError} of a refusal, otherwise the gRPC status. */
+    /**
+     * BUSY for shed load, the {@link io.culver.model.MailError} of another refusal, otherwise the
+     * gRPC status.
+     */
     static String result(Status status, Metadata trailers) {
         if (status.isOk()) {
             return status.getCode().name();
         }
         return GrpcErrors.refusal(status.asRuntimeException(trailers))
-                .map(MailException::error)
-                .map(Enum::name)
+                .map(it -> it.isOverload() ? "BUSY" : it.error().name())
                 .orElseGet(() -> status.getCode().name());
     }
 }

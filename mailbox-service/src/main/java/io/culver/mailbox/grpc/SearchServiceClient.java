@@ -6,6 +6,7 @@ import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.usecase.TextSearch;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
@@ -58,7 +59,7 @@ public final class SearchServiceClient implements TextSearch {
                 patience.isZero()
                         ? TextSearchLimits.SEARCH_NODE_WAIT
                         : TextSearchLimits.SEARCH_NODE_WAIT_SHORT;
-        QueryResponse response = ask(account, request, wait);
+        QueryResponse response = Step.elsewhere(() -> ask(account, request, wait));
         boolean isBehind = response.getIndexedSeq() < minSeq.value();
         if (response.getEmailIdsCount() != criteria.size() || (isBehind && patience.isZero())) {
             throw new IllegalStateException(

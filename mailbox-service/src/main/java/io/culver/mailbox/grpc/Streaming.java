@@ -1,5 +1,7 @@
 package io.culver.mailbox.grpc;
 
+import com.google.protobuf.MessageLite;
+import io.culver.mailbox.work.Step;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
@@ -20,8 +22,8 @@ public final class Streaming {
 
     /**
      * Starts the handler and returns. The handler receives a consumer that sends responses and
-     * blocks while the caller does not read them. The handler ends the stream by returning or by
-     * throwing.
+     * blocks, without holding a place, while the caller does not read them. The handler ends the
+     * stream by returning or by throwing.
      */
     <R> void answer(StreamObserver<R> observer, Consumer<Consumer<R>> handler) {
         answer(observer, false, handler);
@@ -33,15 +35,20 @@ public final class Streaming {
      */
     <R> void answer(StreamObserver<R> observer, boolean isShort, Consumer<Consumer<R>> handler) {
         if (isShort) {
-            handler.accept(observer::onNext);
+            handler.accept(response -> {
+                observer.onNext(response);
+                Step.count(size(response));
+            });
             observer.onCompleted();
             return;
         }
         var paced = new PacedObserver<>(observer);
+        Consumer<R> out = response -> Step.pause(size(response), () -> paced.send(response));
+        Runnable steps = Step.next(() -> handler.accept(out));
         Runnable work =
                 () -> {
                     try {
-                        handler.accept(paced::send);
+                        steps.run();
                         paced.complete();
                     } catch (RuntimeException e) {
                         paced.fail(e);
@@ -49,5 +56,9 @@ public final class Streaming {
                 };
         // If the caller cancels this call, the context cancels the calls that the handler makes.
         threads.execute(Context.current().wrap(work));
+    }
+
+    private static int size(Object response) {
+        return response instanceof MessageLite message ? message.getSerializedSize() : 0;
     }
 }

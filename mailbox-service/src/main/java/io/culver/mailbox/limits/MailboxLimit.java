@@ -3,12 +3,16 @@ package io.culver.mailbox.limits;
 import io.culver.model.LimitException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import java.time.Duration;
 
 /**
  * The limits of {@link MailboxLimits} that a caller can exceed, and the error that the caller
  * receives. Metrics count refusals by these names.
  */
 public enum MailboxLimit {
+    OVERLOAD(MailError.UNAVAILABLE, "The node is overloaded"),
+    ACCOUNT_CALLS(MailError.UNAVAILABLE, "The account has too many calls at once"),
+    SLOW_STORE(MailError.UNAVAILABLE, "The store answers too slowly"),
     QUEUED_REQUESTS(MailError.UNAVAILABLE, "The account is busy"),
     QUEUE_TIME(MailError.UNAVAILABLE, "The account is busy"),
     LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),
@@ -70,5 +74,10 @@ public enum MailboxLimit {
 
     public MailException refusal() {
         return new LimitException(this, error, text);
+    }
+
+    /** A refusal that sheds load, with the time to wait. */
+    public MailException refusal(Duration retryAfter) {
+        return new LimitException(this, error, text, retryAfter);
     }
 }

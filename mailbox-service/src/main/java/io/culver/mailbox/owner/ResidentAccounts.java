@@ -1,6 +1,8 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.limits.MemoryLimits;
+import io.culver.mailbox.limits.WorkLimits;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -34,6 +36,7 @@ final class ResidentAccounts {
     private final Semaphore checkpoints = new Semaphore(MemoryLimits.CHECKPOINTS_AT_EVICTION);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayLoad = lock.newCondition();
+    private final Condition mayLoadInBackground = lock.newCondition();
 
     /** The least recently used first. */
     private final SequencedMap<AccountId, Resident> residents = new LinkedHashMap<>();
@@ -197,8 +200,13 @@ final class ResidentAccounts {
         }
     }
 
+    /** Background work lets commands go first for a while, and then queues among them. */
     private void awaitTurn() {
         try {
+            long deferred = Step.isBackground() ? WorkLimits.BACKGROUND_DELAY.toNanos() : 0;
+            while (deferred > 0 && (!hasTurn() || lock.hasWaiters(mayLoad))) {
+                deferred = mayLoadInBackground.awaitNanos(deferred);
+            }
             long nanos = MemoryLimits.LOAD_WAIT.toNanos();
             while (!hasTurn()) {
                 if (nanos <= 0) {
@@ -222,7 +230,7 @@ final class ResidentAccounts {
 
     private void wakeNextLoad() {
         if (hasTurn()) {
-            mayLoad.signal();
+            (lock.hasWaiters(mayLoad) ? mayLoad : mayLoadInBackground).signal();
         }
     }
 

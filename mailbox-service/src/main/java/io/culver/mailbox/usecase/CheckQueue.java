@@ -1,6 +1,7 @@
 package io.culver.mailbox.usecase;
 
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -65,6 +66,7 @@ final class CheckQueue {
     private void run(AccountId account, Runnable check) {
         try {
             check.run();
+            Step.giveWay();
         } catch (MailException e) {
             log.atDebug()
                     .addKeyValue("account", account)

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.OrderingLimits;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -81,11 +82,15 @@ final class OrderingTurns {
         }
 
         private void take(Semaphore turns) {
+            if (!Step.elsewhere(() -> await(turns))) {
+                throw MailboxLimit.ORDERINGS_AT_ONCE.refusal();
+            }
+            held.add(turns);
+        }
+
+        private boolean await(Semaphore turns) {
             try {
-                if (!turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw MailboxLimit.ORDERINGS_AT_ONCE.refusal();
-                }
-                held.add(turns);
+                return turns.tryAcquire(patience.toMillis(), TimeUnit.MILLISECONDS);
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 throw new MailException(MailError.UNAVAILABLE, "Interrupted while waiting");

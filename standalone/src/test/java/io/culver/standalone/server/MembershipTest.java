@@ -15,6 +15,7 @@ import io.culver.model.AccountId;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
@@ -39,6 +40,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -200,7 +202,10 @@ class MembershipTest {
     }
 
     private void useAll() {
-        var calls = new Calls(() -> new OpId(UUID.randomUUID()), () -> {});
+        var calls =
+                new Calls(
+                        () -> new OpId(UUID.randomUUID()),
+                        new Backoff(Backoff::park, new Random(1), () -> {}));
         for (AccountId account : ACCOUNTS) {
             var request = ListRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
             var stub = Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)));

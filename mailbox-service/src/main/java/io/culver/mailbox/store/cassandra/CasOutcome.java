@@ -2,6 +2,7 @@ package io.culver.mailbox.store.cassandra;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.NodeUnavailableException;
+import com.datastax.oss.driver.api.core.RequestThrottlingException;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import io.culver.model.MailError;
@@ -43,7 +44,8 @@ enum CasOutcome {
     static CasOutcome of(@Nullable Throwable failure) {
         return switch (failure) {
             case AllNodesFailedException all when isUnsent(all) -> NOT_DONE;
-            case QueryValidationException _, UnavailableException _ -> NOT_DONE;
+            case QueryValidationException _, RequestThrottlingException _, UnavailableException _ ->
+                    NOT_DONE;
             case null, default -> UNKNOWN;
         };
     }

@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.metadata.NodeStateListener;
-import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
+import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
 import com.datastax.oss.driver.internal.core.specex.NoSpeculativeExecutionPolicy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +36,12 @@ final class Connector {
     private static final Duration SPECULATIVE_DELAY = Duration.ofSeconds(1);
 
     private static final int TRIES = 2;
+
+    /**
+     * Statements under way; eight times as many may wait. A connection has room for all, and for
+     * abandoned ones: the driver fails statements for which it has none.
+     */
+    private static final int AT_ONCE = 1024;
 
     /** The driver's profile for statements that read a whole table. */
     static final String SCAN = "scan";
@@ -114,7 +120,13 @@ final class Connector {
                         UnresponsiveNodesLast.class)
                 .withClass(
                         DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
-                        ConstantSpeculativeExecutionPolicy.class)
+                        SpeculationUnlessBusy.class)
+                .withClass(
+                        DefaultDriverOption.REQUEST_THROTTLER_CLASS,
+                        ConcurrencyLimitingRequestThrottler.class)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_CONCURRENT_REQUESTS, AT_ONCE)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_QUEUE_SIZE, 8 * AT_ONCE)
+                .withInt(DefaultDriverOption.CONNECTION_MAX_REQUESTS, 2 * AT_ONCE)
                 .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, TRIES)
                 .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATIVE_DELAY)
                 .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, HEARTBEAT)

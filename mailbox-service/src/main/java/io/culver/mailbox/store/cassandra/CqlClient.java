@@ -7,14 +7,18 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.mailbox.limits.WorkLimits;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -46,6 +50,7 @@ final class CqlClient implements AutoCloseable {
     private final CqlSession session;
     private final UnresponsiveNodesLast nodes;
     private final Duration deadline;
+    private final SlowCluster slow = new SlowCluster(System::nanoTime, this::probe);
 
     CqlClient(CqlSession session, Duration requestTimeout) {
         this.session = session;
@@ -53,18 +58,35 @@ final class CqlClient implements AutoCloseable {
         this.deadline = requestTimeout.plus(SLACK);
     }
 
+    /** Reads a log that does not exist, each time from other replicas. */
+    private CompletionStage<?> probe() {
+        return session.executeAsync(
+                SimpleStatement.newInstance(
+                                "SELECT seq FROM account_log WHERE account_id = ? LIMIT 1",
+                                new UUID(0, System.nanoTime()))
+                        .setIdempotent(true));
+    }
+
+    /** Fails with {@code UNAVAILABLE}, and sends nothing, while the cluster is slow. */
+    private CompletionStage<AsyncResultSet> send(Statement<?> statement) {
+        if (!slow.allows()) {
+            throw MailboxLimit.SLOW_STORE.refusal(WorkLimits.SLOW_STORE_WAIT);
+        }
+        return slow.timed(session.executeAsync(statement));
+    }
+
     PreparedStatement prepare(String cql) {
         return session.prepare(cql);
     }
 
     Optional<Row> row(Statement<?> statement) {
-        return Optional.ofNullable(page(session.executeAsync(statement), deadline).one());
+        return Optional.ofNullable(page(send(statement), deadline).one());
     }
 
     /** Returns all rows. The statement must limit their number. */
     List<Row> rows(Statement<?> statement) {
         List<Row> rows = new ArrayList<>();
-        forEachRow(session.executeAsync(statement), deadline, rows::add);
+        forEachRow(send(statement), deadline, rows::add);
         return rows;
     }
 
@@ -94,7 +116,7 @@ final class CqlClient implements AutoCloseable {
             int to = Math.min(from + PARALLEL_MAX, statements.size());
             List<CompletionStage<AsyncResultSet>> underWay = new ArrayList<>();
             for (Statement<?> statement : statements.subList(from, to)) {
-                underWay.add(session.executeAsync(statement));
+                underWay.add(send(statement));
             }
             underWay.forEach(answer -> forEachRow(answer, deadline, rows::add));
         }
@@ -113,7 +135,10 @@ final class CqlClient implements AutoCloseable {
 
     /** Executes a conditional write, without retries. */
     CasOutcome conditionally(Statement<?> write) {
-        CompletionStage<AsyncResultSet> answer = session.executeAsync(write);
+        if (!slow.allows()) {
+            return CasOutcome.NOT_DONE;
+        }
+        CompletionStage<AsyncResultSet> answer = slow.timed(session.executeAsync(write));
         return outcome(() -> await(answer, deadline));
     }
 
@@ -123,8 +148,8 @@ final class CqlClient implements AutoCloseable {
      * then sends the same write again, which another node receives.
      */
     CasOutcome conditionallyUnlessUnresponsive(Statement<?> write) {
+        CompletionStage<AsyncResultSet> answer = send(write);
         long sent = System.nanoTime();
-        CompletionStage<AsyncResultSet> answer = session.executeAsync(write);
         return outcome(() -> awaitUnlessUnresponsive(answer, sent));
     }
 

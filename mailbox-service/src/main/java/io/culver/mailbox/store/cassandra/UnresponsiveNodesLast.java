@@ -16,6 +16,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +30,13 @@ public final class UnresponsiveNodesLast extends DefaultLoadBalancingPolicy {
      */
     static final Duration UNRESPONSIVE_AFTER = Duration.ofSeconds(1);
 
+    /** A late answer counts as much as this many timely ones. */
+    private static final int LATE_WEIGHT = 4;
+
+    /** The lateness of a busy cluster: five late answers in a row, or more than a fifth. */
+    private static final int BUSY = 5 * LATE_WEIGHT;
+
+    private final AtomicInteger lateness = new AtomicInteger();
     private final UnresponsiveNodes<Node> pending = new UnresponsiveNodes<>();
     private volatile @Nullable ContactPoints contactPoints; // null until the session is connected
     private volatile @Nullable Session session; // the driver uses one session per policy
@@ -101,6 +109,13 @@ public final class UnresponsiveNodesLast extends DefaultLoadBalancingPolicy {
             String prefix) {
         super.onNodeSuccess(request, latency, profile, node, prefix);
         pending.answered(node);
+        int change = latency >= UNRESPONSIVE_AFTER.toNanos() ? LATE_WEIGHT : -1;
+        lateness.updateAndGet(it -> Math.clamp((long) it + change, 0, 2 * BUSY));
+    }
+
+    /** Whether the cluster is busy. A node that hangs does not count, as it sends no answers. */
+    boolean areManyAnswersLate() {
+        return lateness.get() >= BUSY;
     }
 
     /** Only an error reported by the node itself counts as an answer, not a closed connection. */

@@ -1,0 +1,163 @@
+package io.culver.mailbox.grpc;
+
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Message;
+import io.culver.mailbox.work.Job;
+import io.culver.mailbox.work.Workload;
+import io.culver.proto.IdCodec;
+import io.culver.proto.client.CallLimits;
+import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.ReadRequest;
+import io.culver.proto.trust.Caller;
+import io.culver.proto.trust.ProcessRole;
+import io.grpc.Context;
+import io.grpc.Deadline;
+import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the handlers of calls as jobs of the node's {@link Workload}. Calls that keep sessions and
+ * the cluster alive, such as Watch, Renew and Announce, are always served.
+ */
+public final class WorkInterceptor implements ServerInterceptor {
+    private static final String PACKAGE = "culver.mailbox.v1.";
+
+    private final Workload workload;
+
+    public WorkInterceptor(Workload workload) {
+        this.workload = workload;
+    }
+
+    @Override
+    public <Q, R> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        String method = call.getMethodDescriptor().getFullMethodName().substring(PACKAGE.length());
+        if (method.equals("Directory/Authenticate") || method.equals("Directory/BeginScram")) {
+            workload.requireRoom(); // logins take no place: hashing has a queue of its own
+        }
+        Optional<Job.Kind> kind = kind(method);
+        ServerCall.Listener<Q> handler = next.startCall(call, headers);
+        return kind.isEmpty() ? handler : new Steps<>(call, handler, kind.get());
+    }
+
+    private static Optional<Job.Kind> kind(String method) {
+        return Optional.ofNullable(
+                switch (method) {
+                    case "Messages/Fetch", "Messages/Describe", "Messages/Read" ->
+                            Job.Kind.DOWNLOAD;
+                    case "Messages/Search",
+                            "Messages/SearchMailboxes",
+                            "Messages/Sort",
+                            "Messages/Thread" ->
+                            Job.Kind.SEARCH;
+                    case "Messages/SettleAppend",
+                            "Changes/Since",
+                            "Changes/News",
+                            "Filters/Remember" ->
+                            Job.Kind.SEQUEL;
+                    case "Changes/Vanished", "Directory/FindRecipient" -> Job.Kind.COMMAND;
+                    case "Changes/Contents", "Directory/AccountIds", "Sweeping/Sweep" ->
+                            Job.Kind.BACKGROUND;
+                    default ->
+                            switch (method.substring(0, method.indexOf('/'))) {
+                                case "Mailboxes", "Messages" -> Job.Kind.COMMAND;
+                                case "Indexes" -> Job.Kind.BACKGROUND;
+                                default -> null;
+                            };
+                });
+    }
+
+    /** Without TLS, search nodes are known by their requests, which name no mailbox. */
+    private static boolean isIndexing(ServerCall<?, ?> call, Message request) {
+        return Caller.of(call)
+                .map(it -> it.name().role() == ProcessRole.SEARCH)
+                .orElseGet(() ->
+                        (request instanceof DescribeRequest describe
+                                        && describe.getMailboxId() == 0)
+                                || (request instanceof ReadRequest read
+                                        && read.getMailboxId() == 0));
+    }
+
+    /** Whether this is the retry of a change with an unknown outcome. */
+    private static boolean mayBeDone(Message request) {
+        Message change = request instanceof AppendRequest append ? append.getStart() : request;
+        FieldDescriptor field = change.getDescriptorForType().findFieldByName("may_be_done");
+        return field != null && change.getField(field).equals(true);
+    }
+
+    private static Duration timeLeft() {
+        Deadline deadline = Context.current().getDeadline();
+        long most = CallLimits.STREAM.toNanos();
+        return Duration.ofNanos(
+                deadline == null
+                        ? most
+                        : Math.min(most, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
+    }
+
+    /** Each event of a call is a step, so an upload holds no place between its pieces. */
+    private final class Steps<Q> extends SimpleForwardingServerCallListener<Q> {
+        private final ServerCall<Q, ?> call;
+        private final Job.Kind kind;
+        private @Nullable Job job;
+        private boolean isOver;
+
+        Steps(ServerCall<Q, ?> call, ServerCall.Listener<Q> handler, Job.Kind kind) {
+            super(handler);
+            this.call = call;
+            this.kind = kind;
+        }
+
+        @Override
+        public void onMessage(Q request) {
+            if (job == null && !isOver) {
+                isOver = true; // unless it is accepted
+                job = accept((Message) request);
+                isOver = false;
+            }
+            if (call.getMethodDescriptor().getType().clientSendsOneMessage()) {
+                super.onMessage(request); // the handler runs at the half-close
+            } else {
+                step(() -> super.onMessage(request));
+            }
+        }
+
+        private Job accept(Message request) {
+            Job.Kind actual = mayBeDone(request) ? Job.Kind.SEQUEL : kind;
+            return workload.accept(
+                    isIndexing(call, request) ? Job.Kind.BACKGROUND : actual,
+                    RequestAccount.in(request).map(it -> IdCodec.accountUse(it).user()),
+                    timeLeft());
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (job == null && !isOver) {
+                super.onHalfClose(); // the handler reports the missing request
+            } else {
+                step(super::onHalfClose);
+            }
+        }
+
+        /** Work whose caller has given up meanwhile is dropped. */
+        private void step(Runnable work) {
+            Job accepted = job;
+            if (accepted != null && !isOver) {
+                isOver = true; // unless it gets a place
+                accepted.run(() -> {
+                    isOver = call.isCancelled();
+                    if (!isOver) {
+                        work.run();
+                    }
+                });
+            }
+        }
+    }
+}

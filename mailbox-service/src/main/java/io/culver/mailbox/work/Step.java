@@ -1,0 +1,107 @@
+package io.culver.mailbox.work;
+
+import java.util.function.Supplier;
+
+/**
+ * The step of a job that a thread runs. On threads that run none, the static methods only run their
+ * argument.
+ */
+public final class Step {
+    private static final ScopedValue<Step> CURRENT = ScopedValue.newInstance();
+
+    private final Job job;
+    private boolean hasPlace;
+    private long since;
+    private long counted;
+
+    Step(Job job) {
+        this.job = job;
+    }
+
+    void run(Runnable work) {
+        enter();
+        try {
+            ScopedValue.where(CURRENT, this).run(work);
+        } finally {
+            leave(0);
+        }
+    }
+
+    private void enter() {
+        job.enter();
+        hasPlace = true;
+        since = System.nanoTime();
+    }
+
+    private void leave(long octets) {
+        if (hasPlace) {
+            hasPlace = false;
+            job.leave(System.nanoTime() - since, counted + octets);
+            counted = 0;
+        }
+    }
+
+    private static boolean isRunning() {
+        return CURRENT.isBound() && CURRENT.get().hasPlace;
+    }
+
+    /** Whether this thread does background work. */
+    public static boolean isBackground() {
+        return CURRENT.isBound() && CURRENT.get().job.isBackground();
+    }
+
+    /** The task as a further step of this thread's job, for another thread. */
+    public static Runnable next(Runnable task) {
+        if (!CURRENT.isBound()) {
+            return task;
+        }
+        Job job = CURRENT.get().job;
+        return () -> job.run(task);
+    }
+
+    /**
+     * Ends the step, waits without a place, and begins the next step in its turn.
+     *
+     * @param octets that the step has produced
+     */
+    public static void pause(long octets, Runnable wait) {
+        if (!isRunning()) {
+            wait.run();
+            return;
+        }
+        Step step = CURRENT.get();
+        step.leave(octets);
+        wait.run();
+        step.enter();
+    }
+
+    /** Counts octets that the step has produced. */
+    public static void count(long octets) {
+        if (isRunning()) {
+            CURRENT.get().counted += octets;
+        }
+    }
+
+    /** Lets work that waits go first. */
+    public static void giveWay() {
+        pause(0, () -> {});
+    }
+
+    /**
+     * Waits for work elsewhere, which may itself need a place. The time counts for the account's
+     * budget. The step then continues at once, as it may hold what others with places wait for.
+     */
+    public static <T> T elsewhere(Supplier<T> wait) {
+        if (!isRunning()) {
+            return wait.get();
+        }
+        Step step = CURRENT.get();
+        step.job.places().release(System.nanoTime() - step.since);
+        try {
+            return wait.get();
+        } finally {
+            step.job.places().takeAtOnce();
+            step.since = System.nanoTime();
+        }
+    }
+}
