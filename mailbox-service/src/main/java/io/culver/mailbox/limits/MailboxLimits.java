@@ -433,8 +433,7 @@ public final class MailboxLimits {
     public static final int INDEXED_TOGETHER = 100;
 
     /**
-     * Accounts whose new messages are counted, a few MiB; above that, the search service is
-     * notified of each message.
+     * Accounts whose new messages are counted, a few MiB; those of further accounts are estimated.
      */
     public static final int UNANNOUNCED_ACCOUNTS = 100_000;
 

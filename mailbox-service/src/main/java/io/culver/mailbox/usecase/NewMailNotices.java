@@ -30,11 +30,22 @@ public final class NewMailNotices {
 
     /** Counts new messages, and returns immediately. */
     void added(AccountId account, long messages, ModSeq seq) {
-        long count = unannounced.merge(account, messages, Long::sum);
-        if (count >= MailboxLimits.INDEXED_TOGETHER
-                || unannounced.size() > MailboxLimits.UNANNOUNCED_ACCOUNTS) {
+        if (count(account, messages, seq) >= MailboxLimits.INDEXED_TOGETHER) {
             unannounced.remove(account);
             notifier.changed(account, seq);
         }
+    }
+
+    /**
+     * The new messages since the account's last notification. Without room for its count, the
+     * number of the change stands in, which is as often high enough: each notification may load the
+     * account.
+     */
+    private long count(AccountId account, long messages, ModSeq seq) {
+        if (unannounced.size() >= MailboxLimits.UNANNOUNCED_ACCOUNTS
+                && !unannounced.containsKey(account)) {
+            return seq.value() % MailboxLimits.INDEXED_TOGETHER + messages;
+        }
+        return unannounced.merge(account, messages, Long::sum);
     }
 }

@@ -41,6 +41,18 @@ class NewMailNoticesTest {
                 sent);
     }
 
+    /** Each notification makes the search service read the account, which loads it. */
+    @Test
+    void notifiesAsSeldomWithMoreAccountsThanItCounts() {
+        for (int i = 0; i <= MailboxLimits.UNANNOUNCED_ACCOUNTS; i++) {
+            notices.added(new AccountId(new UUID(1, i)), 1, new ModSeq(1));
+        }
+        for (int i = 1; i <= 3 * MailboxLimits.INDEXED_TOGETHER; i++) {
+            notices.added(ANNE, 1, new ModSeq(i));
+        }
+        assertEquals(List.of(ANNE, ANNE, ANNE), sent.stream().map(Notice::account).toList());
+    }
+
     @Test
     void announcesManyMessagesOfOneChange() {
         notices.added(ANNE, 5_000, new ModSeq(7));
