@@ -175,6 +175,9 @@ culver:
     # Where the search service listens if it is a process of its own.
     address: 127.0.0.1
     port: 7144
+    # The name by which accounts are routed to this node, so that it gets them again when it returns with its
+    # disk and another address. Each node needs its own. Empty: its entry in the target, or its address.
+    name: ""
     # Where the mailbox service finds the search nodes, in the same form as culver.mailbox.target.
     target: 127.0.0.1:7144
     # Whether to index the text of attached documents, such as PDF, office documents and archives. Up to

@@ -14,6 +14,7 @@ import java.nio.file.Path;
  * @param isEager whether new mail is indexed shortly after it arrives; otherwise by the account's
  *     next search
  * @param copies when indexes are copied to the mailbox service's store
+ * @param name by which accounts are routed to this node; empty for its address
  */
 public record SearchConfig(
         IndexSettings indexes,
@@ -21,7 +22,8 @@ public record SearchConfig(
         boolean attachments,
         WorkerSettings workers,
         boolean isEager,
-        CopySettings copies) {
+        CopySettings copies,
+        String name) {
     /**
      * The workers' directory. It is a subdirectory of the indexes' directory, because both contain
      * users' mail.
@@ -36,15 +38,26 @@ public record SearchConfig(
                 true,
                 WorkerSettings.of(directory.resolve(SCRATCH)),
                 true,
-                CopySettings.NONE);
+                CopySettings.NONE,
+                "");
     }
 
     public SearchConfig withAttachments(boolean attachments) {
-        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies);
+        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
     }
 
     public SearchConfig withCopies(CopySettings copies) {
-        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies);
+        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
+    }
+
+    public SearchConfig withIndexes(IndexSettings indexes) {
+        return new SearchConfig(indexes, threads, attachments, workers, isEager, copies, name);
+    }
+
+    /** For a process of its own, whose disk is a cache of indexes. */
+    public SearchConfig asNode(String name) {
+        return new SearchConfig(
+                indexes.withEviction(), threads, attachments, workers, isEager, copies, name);
     }
 
     /**
@@ -52,6 +65,6 @@ public record SearchConfig(
      */
     public SearchConfig withIndexing(int openMax, boolean isEager) {
         return new SearchConfig(
-                indexes.withOpenMax(openMax), threads, attachments, workers, isEager, copies);
+                indexes.withOpenMax(openMax), threads, attachments, workers, isEager, copies, name);
     }
 }

@@ -1,5 +1,7 @@
 package io.culver.search;
 
+import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.proto.ErrorInterceptor;
 import io.culver.proto.log.ReceivedFacts;
 import io.culver.proto.routing.Nodes;
@@ -18,6 +20,7 @@ import io.culver.search.index.LuceneThreads;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.ingest.AccountFeed;
 import io.culver.search.ingest.AttachmentMetrics;
+import io.culver.search.ingest.CopyCompleter;
 import io.culver.search.ingest.DeletedAccounts;
 import io.culver.search.ingest.EagerFollower;
 import io.culver.search.ingest.FollowListener;
@@ -27,6 +30,7 @@ import io.culver.search.ingest.RecentReader;
 import io.culver.search.ingest.RenewalPass;
 import io.culver.search.ingest.RenewalSweep;
 import io.culver.search.limits.SearchLimits;
+import io.culver.search.query.FindInCopy;
 import io.culver.search.query.FindMessages;
 import io.culver.search.upkeep.InspectIndex;
 import io.culver.search.upkeep.RebuildIndex;
@@ -36,6 +40,7 @@ import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,6 +48,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.logging.Level;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -80,6 +86,7 @@ public final class SearchService implements AutoCloseable {
     private final WorkerPool workers;
     private final LogFollower follower;
     private final RecentReader recent;
+    private final FindInCopy findInCopy;
     private final IndexRenewal renewal;
     private final RenewalSweep sweep;
     private final SearchGrpcService service;
@@ -121,6 +128,8 @@ public final class SearchService implements AutoCloseable {
                         feed, indexes, indexingThreads, documents, metrics, andRenewing(copied));
         this.sweep = new RenewalSweep(indexes, follower, renewal, clock);
         this.recent = new RecentReader(feed, indexes, follower, documents, metrics);
+        this.findInCopy =
+                new FindInCopy(indexes, copyReader, new CopyCompleter(feed, documents, metrics));
         this.service = queries(config, random);
         this.verifyIndex =
                 new VerifyIndex(
@@ -150,9 +159,13 @@ public final class SearchService implements AutoCloseable {
     }
 
     private SearchGrpcService queries(SearchConfig config, RandomGenerator random) {
+        Predicate<AccountId> hasCopy = config.copies().areKept() ? copyReader::has : _ -> false;
         return new SearchGrpcService(
+                config.name(),
                 new FindMessages(indexes, queryThreads, recent, follower, renewal::awaitBriefly),
-                new EagerFollower(follower, config.isEager(), timer, random),
+                findInCopy,
+                new EagerFollower(
+                        follower, config.isEager(), indexes::isHere, hasCopy, timer, random),
                 timer);
     }
 
@@ -185,6 +198,10 @@ public final class SearchService implements AutoCloseable {
 
     private void register() {
         Gauge.builder("search_open_indexes", indexes, OpenIndexes::count).register(meters);
+        Gauge.builder("search_open_indexes_heap_bytes", indexes, OpenIndexes::heap)
+                .register(meters);
+        FunctionCounter.builder("search_evicted_indexes_total", indexes, OpenIndexes::evicted)
+                .register(meters);
         Gauge.builder(
                         "search_waiting_tasks",
                         () -> queryThreads.waiting() + indexingThreads.waiting())
@@ -196,6 +213,10 @@ public final class SearchService implements AutoCloseable {
                         "search_copies_renewed_total", copyScheduler, CopyScheduler::renewed)
                 .register(meters);
         FunctionCounter.builder("search_copies_fetched_total", copyReader, CopyReader::fetched)
+                .register(meters);
+        FunctionCounter.builder("search_copies_searched_total", findInCopy, FindInCopy::searches)
+                .register(meters);
+        FunctionCounter.builder("search_copies_read_bytes_total", copyReader, CopyReader::octets)
                 .register(meters);
         FunctionCounter.builder("search_copies_discarded_total", copyReader, CopyReader::discarded)
                 .register(meters);
@@ -260,9 +281,10 @@ public final class SearchService implements AutoCloseable {
 
     private boolean maintainIndexes() {
         try {
+            indexes.makeRoom(DataSize.ZERO);
             indexes.maintain();
             return true;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             log.atWarn()
                     .setCause(e)
                     .log("Search indexes could not be committed; the next attempt is in 30 s");
@@ -278,6 +300,7 @@ public final class SearchService implements AutoCloseable {
         timer.shutdownNow();
         renewal.close();
         verifyIndex.close();
+        findInCopy.close();
         recent.close();
         follower.close();
         copyScheduler.close();

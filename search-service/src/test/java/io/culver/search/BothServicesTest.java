@@ -2,6 +2,7 @@ package io.culver.search;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
@@ -22,6 +23,8 @@ import io.culver.model.EmailId;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
@@ -44,7 +47,9 @@ import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.extract.SampleDocuments;
+import io.culver.search.grpc.GrpcCopyStore;
 import io.culver.search.index.IndexSettings;
+import io.culver.search.limits.SearchLimits;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -152,6 +157,22 @@ class BothServicesTest {
         mailbox.close();
         toMailbox.shutdownNow();
         toSearch.shutdownNow();
+    }
+
+    @Test
+    void readsOneChunkOfACopy() throws IOException {
+        var copies = new GrpcCopyStore(Nodes.one(toMailbox));
+        byte[] file = new byte[SearchLimits.COPY_CHUNK + 3];
+        file[SearchLimits.COPY_CHUNK] = 7;
+        var size = new DataSize(file.length);
+        var blob =
+                copies.plan(ANNE, Optional.empty(), List.of(size)).orElseThrow().blobs().getFirst();
+        copies.write(blob, 0, Octets.wrap(file));
+        assertEquals(
+                Octets.wrap(new byte[] {7, 0, 0}),
+                copies.readChunk(blob, size, SearchLimits.COPY_CHUNK));
+        var refusal = assertThrows(MailException.class, () -> copies.readChunk(blob, size, 1));
+        assertEquals(MailError.INVALID, refusal.error());
     }
 
     /** Rule J10. */

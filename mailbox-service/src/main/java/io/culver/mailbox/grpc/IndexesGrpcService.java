@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.usecase.IndexCopies;
+import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
 import io.culver.proto.IdCodec;
 import io.culver.proto.IndexCopyCodec;
 import io.culver.proto.NumberCodec;
@@ -93,17 +95,22 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
 
     @Override
     public void read(ReadIndexRequest request, StreamObserver<ReadIndexResponse> responses) {
+        BlobId blob = IdCodec.blobId(request.getBlobId());
+        DataSize size = NumberCodec.size(request.getOctets());
         streaming.answer(
                 responses,
-                out ->
-                        copies.read(
-                                IdCodec.blobId(request.getBlobId()),
-                                NumberCodec.size(request.getOctets()),
-                                piece ->
-                                        out.accept(
-                                                ReadIndexResponse.newBuilder()
-                                                        .setOctets(OctetsCodec.encode(piece))
-                                                        .build())));
+                out -> {
+                    if (request.hasChunkOffset()) {
+                        Octets chunk = copies.readChunk(blob, size, request.getChunkOffset());
+                        out.accept(response(chunk).setIsRequestedChunk(true).build());
+                    } else {
+                        copies.read(blob, size, piece -> out.accept(response(piece).build()));
+                    }
+                });
+    }
+
+    private static ReadIndexResponse.Builder response(Octets piece) {
+        return ReadIndexResponse.newBuilder().setOctets(OctetsCodec.encode(piece));
     }
 
     @Override

@@ -14,27 +14,33 @@ import io.culver.proto.CriteriaCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
+import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.AdvanceRequest;
+import io.culver.proto.search.v1.IdentifyRequest;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
+import io.grpc.Channel;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** The client of the search service. */
 public final class SearchServiceClient implements TextSearch {
     private final Nodes search;
+    private final BooleanSupplier isSettling;
 
     /**
      * Routes each call to the node that has the account's index.
@@ -42,7 +48,36 @@ public final class SearchServiceClient implements TextSearch {
      * @param search must accept responses of {@link TextSearchLimits#SEARCH_ANSWER} octets
      */
     public SearchServiceClient(Nodes search) {
+        this(search, () -> false);
+    }
+
+    /** The same for nodes that may have names, and that stand in for each other. */
+    public SearchServiceClient(NamedNodes search) {
+        this(search.nodes(), search::isSettling);
+    }
+
+    private SearchServiceClient(Nodes search, BooleanSupplier isSettling) {
         this.search = search;
+        this.isSettling = isSettling;
+    }
+
+    /** Routes accounts by the names that these search nodes report. */
+    public static NamedNodes named(Nodes search, Clock clock) {
+        return NamedNodes.of(search, SearchServiceClient::requestName, clock);
+    }
+
+    private static String requestName(Channel node) {
+        try {
+            return SearchGrpc.newBlockingStub(node)
+                    .withDeadlineAfter(MailboxLimits.NOTICE_TIMEOUT)
+                    .identify(IdentifyRequest.getDefaultInstance())
+                    .getName();
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return ""; // a node of an earlier version
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -80,7 +115,9 @@ public final class SearchServiceClient implements TextSearch {
     private QueryResponse ask(AccountId account, QueryRequest request, Duration wait) {
         for (boolean isRetry = false; ; isRetry = true) {
             try {
-                return ready(account, wait).query(request);
+                SearchGrpc.SearchBlockingStub node = ready(account, wait);
+                return node.query(
+                        request.toBuilder().setIsStandingIn(isSettling.getAsBoolean()).build());
             } catch (StatusRuntimeException e) {
                 Status.Code code = e.getStatus().getCode();
                 // A fuzzy search cannot be answered in another way.
@@ -130,6 +167,7 @@ public final class SearchServiceClient implements TextSearch {
                 AdvanceRequest.newBuilder()
                         .setAccountId(IdCodec.encode(account))
                         .setSeq(seq.value())
+                        .setIsStandingIn(isSettling.getAsBoolean())
                         .build();
         try {
             var _ = within(account, MailboxLimits.NOTICE_TIMEOUT).advance(notice);

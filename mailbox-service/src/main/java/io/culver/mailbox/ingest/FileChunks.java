@@ -68,6 +68,14 @@ public final class FileChunks {
         }
     }
 
+    /** Reads one chunk. Fails like {@link #read}, or with {@code INVALID} if none begins there. */
+    public Octets readChunk(BlobId blob, DataSize size, long offset) {
+        if (offset < 0 || offset >= size.octets() || offset % MailboxLimits.CHUNK_OCTETS != 0) {
+            throw new MailException(MailError.INVALID, "No chunk begins at this offset");
+        }
+        return Octets.wrap(chunk(blob, size, Math.toIntExact(offset / MailboxLimits.CHUNK_OCTETS)));
+    }
+
     private byte[] chunk(BlobId blob, DataSize size, int index) {
         long start = (long) index * MailboxLimits.CHUNK_OCTETS;
         int length = (int) Math.min(size.octets() - start, MailboxLimits.CHUNK_OCTETS);

@@ -121,10 +121,19 @@ public final class IndexCopies {
      * is damaged.
      */
     public void read(BlobId blob, DataSize size, Consumer<Octets> sink) {
+        files.read(blob, checked(size), sink);
+    }
+
+    /** Reads the chunk of a file that begins at an offset. Fails like {@link #read}. */
+    public Octets readChunk(BlobId blob, DataSize size, long offset) {
+        return files.readChunk(blob, checked(size), offset);
+    }
+
+    private static DataSize checked(DataSize size) {
         if (size.compareTo(MailboxLimits.INDEX_FILE) > 0) {
             throw new MailException(MailError.INVALID, "The file is too large");
         }
-        files.read(blob, size, sink);
+        return size;
     }
 
     /**

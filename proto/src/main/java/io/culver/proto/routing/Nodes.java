@@ -88,6 +88,11 @@ public final class Nodes {
         return ClientInterceptors.intercept(channel, new Routing(NODE, node));
     }
 
+    /** These nodes, with an interceptor that sees how each call is routed. */
+    Nodes through(io.grpc.ClientInterceptor interceptor) {
+        return new Nodes(ClientInterceptors.intercept(channel, interceptor), ring);
+    }
+
     public Ring ring() {
         return ring;
     }

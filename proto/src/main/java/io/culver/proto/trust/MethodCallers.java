@@ -38,7 +38,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Changes     | search               | Contents
             culver.mailbox.v1.Changes     | mailbox              | Announce
             culver.mailbox.v1.Indexes     | search               | Find Plan Write Install Read Drop
-            culver.search.v1.Search       | mailbox              | Query Advance
+            culver.search.v1.Search       | mailbox              | Query Advance Identify
             culver.search.v1.Upkeep       | mailbox              | Inspect Rebuild Verify
             culver.mailbox.v1.Administration       | | AddAccount AddAccounts SetPassword SetQuota
             culver.mailbox.v1.Administration       | | DisableAccount EnableAccount RenameAccount

@@ -1,6 +1,7 @@
 package io.culver.search.copy;
 
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
 import io.culver.model.IndexFile;
 import io.culver.model.MailError;
@@ -47,6 +48,7 @@ public final class CopyReader implements IndexSource, AutoCloseable {
     private final Set<AccountId> suspended = ConcurrentHashMap.newKeySet();
 
     private final LongAdder fetched = new LongAdder();
+    private final LongAdder octets = new LongAdder();
     private final LongAdder discarded = new LongAdder();
 
     public CopyReader(CopyStore store) {
@@ -58,13 +60,32 @@ public final class CopyReader implements IndexSource, AutoCloseable {
         return fetched.sum();
     }
 
+    /** The octets that were read from copies, by downloads and by searches. */
+    public long octets() {
+        return octets.sum();
+    }
+
+    /** Whether {@link #fetch} would download an index. */
+    public boolean has(AccountId account) {
+        return isUsable(findUnlessDamaged(account));
+    }
+
+    /** The files of an account's copy, which stay in the store. Absent if it has no usable one. */
+    public Optional<Directory> open(AccountId account) {
+        CopyStore.Found found = findUnlessDamaged(account);
+        return found.copy()
+                .filter(_ -> isUsable(found) && !suspended.contains(account))
+                .map(copy -> new CopyDirectory(copy, store, octets::add));
+    }
+
     /** The number of copies that proved unusable. */
     public long discarded() {
         return discarded.sum();
     }
 
     @Override
-    public Optional<Fetched> fetch(AccountId account, Directory into) throws IOException {
+    public Optional<Fetched> fetch(AccountId account, Directory into, Room room)
+            throws IOException {
         // An upload of another node may delete files during the first attempt.
         for (int attempt = 0; attempt < 2; attempt++) {
             CopyStore.Found found = findUnlessDamaged(account);
@@ -73,7 +94,9 @@ public final class CopyReader implements IndexSource, AutoCloseable {
             }
             UUID version = found.version().orElseThrow();
             try {
-                read(found.copy().orElseThrow(), into);
+                IndexCopy copy = found.copy().orElseThrow();
+                room.make(new DataSize(copy.octets()));
+                read(copy, into);
                 fetched.increment();
                 log.atInfo()
                         .addKeyValue("account", account)
@@ -144,8 +167,8 @@ public final class CopyReader implements IndexSource, AutoCloseable {
                     file.blob(),
                     file.size(),
                     piece -> {
-                        byte[] octets = piece.toArray();
-                        out.writeBytes(octets, octets.length);
+                        out.writeBytes(piece.toArray(), piece.size());
+                        octets.add(piece.size());
                     });
             return name;
         } catch (IOException e) {

@@ -42,6 +42,14 @@ public interface CopyStore {
     void read(BlobId blob, DataSize size, Sink sink) throws IOException;
 
     /**
+     * Reads the chunk of a file at a multiple of {@link
+     * io.culver.search.limits.SearchLimits#COPY_CHUNK}. Fails like {@link #read}.
+     *
+     * @throws IOException if the store can read only whole files
+     */
+    Octets readChunk(BlobId blob, DataSize size, long offset) throws IOException;
+
+    /**
      * Deletes an account's copy. If a version is given, deletes the copy only if it has this
      * version.
      */

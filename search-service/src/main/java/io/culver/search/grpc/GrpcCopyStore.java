@@ -10,6 +10,7 @@ import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.IndexCopyCodec;
 import io.culver.proto.OctetsCodec;
+import io.culver.proto.Responses;
 import io.culver.proto.mailbox.v1.DropIndexRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.IndexesGrpc;
@@ -24,9 +25,12 @@ import io.culver.search.limits.SearchLimits;
 import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -101,6 +105,36 @@ public final class GrpcCopyStore implements CopyStore {
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }
+    }
+
+    @Override
+    public Octets readChunk(BlobId blob, DataSize size, long offset) throws IOException {
+        var request =
+                ReadIndexRequest.newBuilder()
+                        .setBlobId(IdCodec.encode(blob))
+                        .setOctets(size.octets())
+                        .setChunkOffset(offset)
+                        .build();
+        var stub =
+                IndexesGrpc.newBlockingV2Stub(mailbox.any())
+                        .withWaitForReady()
+                        .withDeadlineAfter(SearchLimits.QUERY_TIME);
+        List<Octets> chunks = new ArrayList<>();
+        try {
+            Responses.takeAll(
+                    stub.read(request),
+                    SearchLimits.QUERY_TIME,
+                    response -> {
+                        if (!response.getIsRequestedChunk()) {
+                            throw new UncheckedIOException(
+                                    new IOException("the mailbox node sends only whole files"));
+                        }
+                        chunks.add(OctetsCodec.decode(response.getOctets()));
+                    });
+        } catch (UncheckedIOException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+        return chunks.isEmpty() ? Octets.EMPTY : chunks.getFirst();
     }
 
     @Override

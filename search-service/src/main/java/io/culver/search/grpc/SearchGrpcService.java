@@ -11,6 +11,8 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
+import io.culver.proto.search.v1.IdentifyRequest;
+import io.culver.proto.search.v1.IdentifyResponse;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
@@ -18,6 +20,7 @@ import io.culver.search.index.Cancellation;
 import io.culver.search.index.Ranking;
 import io.culver.search.ingest.EagerFollower;
 import io.culver.search.limits.SearchLimits;
+import io.culver.search.query.FindInCopy;
 import io.culver.search.query.FindMessages;
 import io.grpc.Context;
 import io.grpc.Deadline;
@@ -28,6 +31,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -38,18 +42,27 @@ import org.slf4j.LoggerFactory;
 public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
     private static final Logger log = LoggerFactory.getLogger(SearchGrpcService.class);
 
+    private final String name;
     private final FindMessages findMessages;
+    private final FindInCopy findInCopy;
     private final EagerFollower follower;
     private final ScheduledExecutorService timer;
 
     /**
      * Creates the service.
      *
+     * @param name by which accounts are routed to this node; empty for its address
      * @param timer cancels queries at their deadline
      */
     public SearchGrpcService(
-            FindMessages findMessages, EagerFollower follower, ScheduledExecutorService timer) {
+            String name,
+            FindMessages findMessages,
+            FindInCopy findInCopy,
+            EagerFollower follower,
+            ScheduledExecutorService timer) {
+        this.name = name;
         this.findMessages = findMessages;
+        this.findInCopy = findInCopy;
         this.follower = follower;
         this.timer = timer;
     }
@@ -61,7 +74,8 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
                 request.getCriteriaList().stream().map(CriteriaCodec::decode).toList();
         ModSeq minSeq = NumberCodec.modSeq(request.getMinSeq());
         Duration patience = Duration.ofMillis(request.getPatienceMillis());
-        FindMessages.Found found = find(account, criteria, minSeq, patience);
+        FindMessages.Found found =
+                find(account, criteria, minSeq, patience, request.getIsStandingIn());
         var answer = QueryResponse.newBuilder().setIndexedSeq(found.indexedSeq().value());
         for (Ranking ranking : found.answers()) {
             answer.addEmailIds(octets(ranking.emails()));
@@ -76,7 +90,11 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
      * SearchLimits#QUERY_TIME}.
      */
     private FindMessages.Found find(
-            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience) {
+            AccountId account,
+            List<SearchCriteria> criteria,
+            ModSeq minSeq,
+            Duration patience,
+            boolean isStandingIn) {
         var cancellation = new Cancellation();
         Cancellation indexWait = patience.isZero() ? cancellation : within(patience);
         var call =
@@ -89,7 +107,12 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
                 },
                 Runnable::run);
         try {
-            return findMessages.find(account, criteria, minSeq, cancellation, indexWait);
+            Optional<FindMessages.Found> inCopy =
+                    isStandingIn
+                            ? findInCopy.find(account, criteria, minSeq, cancellation)
+                            : Optional.empty();
+            return inCopy.orElseGet(
+                    () -> findMessages.find(account, criteria, minSeq, cancellation, indexWait));
         } catch (UncheckedIOException e) {
             log.atError().setCause(e).log("Search index failed; check whether the disk is full");
             throw new MailException(MailError.UNAVAILABLE, "Search index failed");
@@ -127,8 +150,14 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
 
     @Override
     public void advance(AdvanceRequest request, StreamObserver<AdvanceResponse> response) {
-        follower.advanced(IdCodec.accountId(request.getAccountId()));
+        follower.advanced(IdCodec.accountId(request.getAccountId()), request.getIsStandingIn());
         response.onNext(AdvanceResponse.getDefaultInstance());
+        response.onCompleted();
+    }
+
+    @Override
+    public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> response) {
+        response.onNext(IdentifyResponse.newBuilder().setName(name).build());
         response.onCompleted();
     }
 }

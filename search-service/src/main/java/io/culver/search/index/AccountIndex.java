@@ -7,7 +7,6 @@ import io.culver.model.ModSeq;
 import io.culver.search.limits.SearchLimits;
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +28,6 @@ import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.Collector;
 import org.apache.lucene.search.CollectorManager;
 import org.apache.lucene.search.DocIdSetIterator;
-import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.util.Bits;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -48,14 +46,16 @@ public final class AccountIndex implements Closeable {
     private static final DataSize SEGMENT_MAX = DataSize.ofMebibytes(64);
 
     /**
-     * The number of segments that cost as much memory and as many file handles as another open
-     * index. A small account has no more segments than this, one with a million messages about
-     * forty.
+     * The number of segments that cost as many file handles as another open index. A small account
+     * has no more segments than this, one with a million messages about forty.
      */
     private static final int SEGMENTS_PER_WEIGHT = 8;
 
     /** With more segments, the thread that adds messages merges, too. Few accounts have as many. */
     private static final int MANY_SEGMENTS = 32;
+
+    /** The heap of the readers of one segment, and as much for the writer. */
+    private static final DataSize SEGMENT_HEAP = DataSize.ofKibibytes(128);
 
     private final IndexWriter writer;
     private final ReaderManager readers;
@@ -66,6 +66,10 @@ public final class AccountIndex implements Closeable {
     private volatile ModSeq indexedSeq;
     private volatile Optional<EntryId> newest;
     private volatile int segments;
+
+    /** The heap of added messages that were not flushed when the last run ended. */
+    private volatile long buffered;
+
     private volatile String format;
     private volatile boolean mayBeOutdated;
 
@@ -197,13 +201,7 @@ public final class AccountIndex implements Closeable {
     public List<EmailId> missing(Collection<EmailId> emails) throws IOException {
         DirectoryReader reader = readers.acquire();
         try {
-            List<EmailId> missing = new ArrayList<>();
-            for (EmailId email : emails) {
-                if (reader.docFreq(new Term(IndexFields.ID, IndexFields.id(email.value()))) == 0) {
-                    missing.add(email);
-                }
-            }
-            return missing;
+            return IndexReaders.missing(reader, emails);
         } finally {
             readers.release(reader);
         }
@@ -323,6 +321,7 @@ public final class AccountIndex implements Closeable {
             readable = run;
         }
         runs = run;
+        buffered = writer.ramBytesUsed();
         if (!seq.equals(indexedSeq)) {
             indexedSeq = seq;
             uncommitted.incrementAndGet();
@@ -339,6 +338,7 @@ public final class AccountIndex implements Closeable {
         uncommitted.set(0);
         writer.setLiveCommitData(opened.at(format, indexedSeq, newest).toUserData());
         writer.commit();
+        buffered = 0;
     }
 
     /** Commits any changes, and returns the files of the last commit. */
@@ -375,32 +375,9 @@ public final class AccountIndex implements Closeable {
             throws IOException {
         DirectoryReader reader = indexed();
         try {
-            var searcher = new SegmentSearcher(reader, helpers);
-            // Queries of a mailbox hardly ever repeat.
-            searcher.setQueryCache(null);
-            searcher.setTimeout(timeout);
-            T found = searcher.search(query, collectors);
-            if (searcher.timedOut()) {
-                throw new CancelledException();
-            }
-            return found;
+            return IndexReaders.search(reader, query, collectors, helpers, timeout);
         } finally {
             readers.release(reader);
-        }
-    }
-
-    /**
-     * Searches each segment as a task of its own: Lucene would search several small ones in one
-     * task, which takes too long.
-     */
-    private static final class SegmentSearcher extends IndexSearcher {
-        SegmentSearcher(DirectoryReader reader, Executor helpers) {
-            super(reader, helpers);
-        }
-
-        @Override
-        protected LeafSlice[] slices(List<LeafReaderContext> leaves) {
-            return slices(leaves, 1, 1, false);
         }
     }
 
@@ -429,10 +406,14 @@ public final class AccountIndex implements Closeable {
         return writer.getDocStats().numDocs;
     }
 
-    /** How many average indexes take as much memory as this one. */
+    /** How many average indexes take as many file handles as this one. */
     int weight() {
-        long texts = recent.get().chars() / SearchLimits.IDLE_WRITER.octets();
-        return 1 + segments / SEGMENTS_PER_WEIGHT + (int) texts;
+        return 1 + segments / SEGMENTS_PER_WEIGHT;
+    }
+
+    /** The octets of heap that the index keeps while it is not in use: an estimate. */
+    long heap() {
+        return (1 + segments) * SEGMENT_HEAP.octets() + buffered + recent.get().heap();
     }
 
     /** Whether the index can be used: a writer closes itself after a failure. */

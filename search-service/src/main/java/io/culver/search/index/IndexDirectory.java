@@ -67,6 +67,12 @@ final class IndexDirectory implements Closeable {
         return accounts;
     }
 
+    /** Whether the account's directory has files. Does not create it. */
+    static boolean hasFiles(Path root, AccountId account) {
+        String[] names = root.resolve(account.toString()).toFile().list();
+        return names != null && names.length > 0;
+    }
+
     private static Optional<AccountId> account(Path path) {
         String name = path.getFileName().toString();
         try {

@@ -14,22 +14,55 @@ import java.time.Duration;
  * @param commitEvery the number of changes after which an index is committed, if the regular commit
  *     does not come first
  * @param ramBuffer the heap that added messages of one index may take before they are flushed
+ * @param heap the heap of open indexes above which unused ones are closed; each kind of task with
+ *     much text may take as much again
+ * @param evicts whether indexes are deleted when the disk is nearly full
  */
 public record IndexSettings(
-        Path root, int openMax, Duration idleAfter, int commitEvery, DataSize ramBuffer) {
+        Path root,
+        int openMax,
+        Duration idleAfter,
+        int commitEvery,
+        DataSize ramBuffer,
+        DataSize heap,
+        boolean evicts) {
     /**
      * The default for {@code openMax}. Each index takes up to a few MiB of heap, and about twelve
      * file handles for each segment.
      */
     public static final int OPEN_MAX = 128;
 
+    /**
+     * Open indexes, recent mail that is read, long runs and searches of copies get a share each.
+     */
+    private static final int HEAP_DIVISOR = 6;
+
     /** The defaults. */
     public static IndexSettings of(Path root) {
         return new IndexSettings(
-                root, OPEN_MAX, Duration.ofMinutes(5), 20_000, DataSize.ofMebibytes(32));
+                root,
+                OPEN_MAX,
+                Duration.ofMinutes(5),
+                20_000,
+                DataSize.ofMebibytes(32),
+                new DataSize(Runtime.getRuntime().maxMemory() / HEAP_DIVISOR),
+                false);
     }
 
     public IndexSettings withOpenMax(int openMax) {
-        return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer);
+        return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, evicts);
+    }
+
+    public IndexSettings withHeap(DataSize heap) {
+        return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, evicts);
+    }
+
+    public IndexSettings withEviction() {
+        return new IndexSettings(root, openMax, idleAfter, commitEvery, ramBuffer, heap, true);
+    }
+
+    /** How many tasks that need this much heap may run at once: from one to {@code most}. */
+    public int fitting(DataSize each, int most) {
+        return Math.clamp(heap.octets() / each.octets(), 1, most);
     }
 }

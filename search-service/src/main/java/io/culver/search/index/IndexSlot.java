@@ -80,13 +80,21 @@ final class IndexSlot {
         return open != null && !open.isOpen();
     }
 
-    /** How many average indexes take as much memory as this one; 0 once it is being closed. */
+    /**
+     * How many average indexes take as many file handles as this one; 0 once it is being closed.
+     */
     int weight() {
         if (isRetired) {
             return 0;
         }
         AccountIndex open = index;
         return open == null ? 1 : open.weight();
+    }
+
+    /** The octets of heap that the index keeps; 0 once it is being closed. */
+    long heap() {
+        AccountIndex open = index;
+        return isRetired || open == null ? 0 : open.heap();
     }
 
     /** Absent until the index is open. */
@@ -116,7 +124,8 @@ final class IndexSlot {
      * Opens the index. Downloads it if this disk has none, and creates it if the source has none
      * either.
      */
-    AccountIndex open(IndexSettings settings, IndexSource source, SharedMerges merges)
+    AccountIndex open(
+            IndexSettings settings, IndexSource source, IndexSource.Room room, SharedMerges merges)
             throws IOException {
         opening.lock();
         try {
@@ -126,7 +135,7 @@ final class IndexSlot {
             }
             IndexDirectory here = directory(settings);
             CommitStamp stamp = here.verify();
-            CommitStamp known = stamp.isEmpty() ? fetch(here, source, stamp) : stamp;
+            CommitStamp known = stamp.isEmpty() ? fetch(here, source, room, stamp) : stamp;
             return open(here, known, settings, merges);
         } finally {
             opening.unlock();
@@ -134,9 +143,10 @@ final class IndexSlot {
     }
 
     /** Returns the stamp of the downloaded index, or {@code before} if the source has none. */
-    private CommitStamp fetch(IndexDirectory here, IndexSource source, CommitStamp before)
+    private CommitStamp fetch(
+            IndexDirectory here, IndexSource source, IndexSource.Room room, CommitStamp before)
             throws IOException {
-        Optional<IndexSource.Fetched> found = source.fetch(account, here.files());
+        Optional<IndexSource.Fetched> found = source.fetch(account, here.files(), room);
         if (found.isEmpty()) {
             return before;
         }

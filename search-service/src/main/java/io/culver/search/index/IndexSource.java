@@ -1,6 +1,7 @@
 package io.culver.search.index;
 
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.lucene.store.Directory;
@@ -8,7 +9,7 @@ import org.apache.lucene.store.Directory;
 /** Provides indexes of accounts that have none on this disk. */
 public interface IndexSource {
     /** Provides no index. */
-    IndexSource NONE = (_, _) -> Optional.empty();
+    IndexSource NONE = (_, _, _) -> Optional.empty();
 
     /**
      * Downloads an account's index into an empty directory. The caller has to verify it.
@@ -17,7 +18,12 @@ public interface IndexSource {
      * @throws IOException if the disk fails
      * @throws io.culver.model.MailException UNAVAILABLE if the source does not respond
      */
-    Optional<Fetched> fetch(AccountId account, Directory into) throws IOException;
+    Optional<Fetched> fetch(AccountId account, Directory into, Room room) throws IOException;
+
+    /** Frees disk space for a download. */
+    interface Room {
+        void make(DataSize wanted) throws IOException;
+    }
 
     /** A downloaded index. */
     interface Fetched {

@@ -65,6 +65,11 @@ public final class LuceneThreads implements Executor, AutoCloseable {
         return threads.getQueue().size();
     }
 
+    /** Drops waiting work and interrupts the rest, which must not use files: that closes them. */
+    public void interrupt() {
+        var _ = threads.shutdownNow();
+    }
+
     /** Waits until all work is finished. */
     @Override
     public void close() {

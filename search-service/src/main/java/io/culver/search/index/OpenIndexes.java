@@ -1,6 +1,7 @@
 package io.culver.search.index;
 
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -37,6 +38,7 @@ public final class OpenIndexes implements AutoCloseable {
     private final IndexSettings settings;
     private final IndexSource source;
     private final SharedMerges merges = new SharedMerges();
+    private final IndexVolume volume;
     private final Clock clock;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition slotRemoved = lock.newCondition();
@@ -66,11 +68,16 @@ public final class OpenIndexes implements AutoCloseable {
     public OpenIndexes(IndexSettings settings, IndexSource source, Clock clock) {
         this.settings = settings;
         this.source =
-                (account, into) -> {
+                (account, into, room) -> {
                     trusted.remove(account); // a copy may have another history
-                    return source.fetch(account, into);
+                    return source.fetch(account, into, room);
                 };
+        this.volume = new IndexVolume(settings.root(), this::isOpen, this::evict);
         this.clock = clock;
+    }
+
+    public IndexSettings settings() {
+        return settings;
     }
 
     /**
@@ -81,7 +88,7 @@ public final class OpenIndexes implements AutoCloseable {
     public Lease borrow(AccountId account) throws IOException {
         IndexSlot slot = enter(account, true).orElseThrow();
         try {
-            return new Lease(slot, slot.open(settings, source, merges));
+            return new Lease(slot, slot.open(settings, source, this::makeRoom, merges));
         } catch (IOException | RuntimeException | Error e) {
             leave(slot);
             throw e;
@@ -122,6 +129,11 @@ public final class OpenIndexes implements AutoCloseable {
                 .isPresent();
     }
 
+    /** Whether this disk has an account's index, or is getting it. */
+    public boolean isHere(AccountId account) {
+        return isOpen(account) || IndexDirectory.hasFiles(settings.root(), account);
+    }
+
     /** Whether an account's index is open and may have messages that must be indexed again. */
     public boolean isOutdated(AccountId account) {
         return locked(() ->
@@ -147,6 +159,36 @@ public final class OpenIndexes implements AutoCloseable {
     /** The number of open indexes. */
     public int count() {
         return locked(slots::size);
+    }
+
+    /** The octets of heap that the open indexes keep: an estimate. */
+    public long heap() {
+        return locked(() -> slots.values().stream().mapToLong(IndexSlot::heap).sum());
+    }
+
+    /** The number of indexes that were deleted to make room. */
+    public long evicted() {
+        return volume.evicted();
+    }
+
+    /** If the settings allow it, deletes indexes so that the disk has room for these octets. */
+    public void makeRoom(DataSize wanted) throws IOException {
+        if (settings.evicts()) {
+            volume.makeRoom(wanted);
+        }
+    }
+
+    /** Closes and deletes an account's index, but not its copy. False if it is in use. */
+    private boolean evict(AccountId account) {
+        retireAndClose(slot -> slot.account().equals(account) && slot.isUnused());
+        var slot = new IndexSlot(account);
+        slot.retire(); // borrowers wait until it is deleted
+        slot.discard();
+        boolean isFree = locked(() -> slots.putIfAbsent(account, slot) == null);
+        if (isFree) {
+            close(slot);
+        }
+        return isFree;
     }
 
     /** The accounts that have an index on this disk, open or not. */
@@ -282,13 +324,16 @@ public final class OpenIndexes implements AutoCloseable {
         retired.forEach(this::close);
     }
 
-    /** Retires unused indexes that are unusable or exceed the limit. */
+    /** Retires unused indexes that are unusable or exceed a limit. */
     private List<IndexSlot> retireUnneeded() {
         List<IndexSlot> retired = new ArrayList<>();
         int surplus = slots.values().stream().mapToInt(this::weight).sum() - settings.openMax();
+        long heapSurplus =
+                slots.values().stream().mapToLong(this::heap).sum() - settings.heap().octets();
         for (IndexSlot slot : slots.values()) {
-            if (slot.isUnused() && (slot.isUnusable() || surplus > 0)) {
+            if (slot.isUnused() && (slot.isUnusable() || surplus > 0 || heapSurplus > 0)) {
                 surplus -= weight(slot);
+                heapSurplus -= heap(slot);
                 slot.retire();
                 retired.add(slot);
             }
@@ -299,6 +344,11 @@ public final class OpenIndexes implements AutoCloseable {
     /** At most the limit, so that a single huge index can be open. */
     private int weight(IndexSlot slot) {
         return Math.min(slot.weight(), settings.openMax());
+    }
+
+    /** Likewise. */
+    private long heap(IndexSlot slot) {
+        return Math.min(slot.heap(), settings.heap().octets());
     }
 
     /** Closes a retired slot, and wakes those that wait for its account. */

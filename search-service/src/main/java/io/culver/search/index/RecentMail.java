@@ -6,6 +6,7 @@ import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+import io.culver.search.limits.SearchLimits;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,9 @@ import org.roaringbitmap.longlong.Roaring64NavigableMap;
  * for a few messages, that takes less time than adding them to a Lucene index. Immutable.
  */
 public final class RecentMail {
+    /** The objects around a text: two strings with their arrays, and what refers to them. */
+    private static final int TEXT_OCTETS = 160;
+
     /** No messages. */
     static final RecentMail NONE = new RecentMail(ModSeq.ZERO, Optional.empty(), Map.of());
 
@@ -25,15 +29,22 @@ public final class RecentMail {
     private final Optional<EntryId> newest;
     private final Map<EmailId, Mail> mails;
     private final long chars;
+    private final long heap;
 
     private RecentMail(ModSeq upTo, Optional<EntryId> newest, Map<EmailId, Mail> mails) {
         this.upTo = upTo;
         this.newest = newest;
         this.mails = mails;
         this.chars = mails.values().stream().mapToLong(mail -> mail.text.chars()).sum();
+        long texts = mails.values().stream().mapToLong(Mail::texts).sum();
+        this.heap = chars * SearchLimits.RECENT_CHAR_OCTETS + texts * TEXT_OCTETS;
     }
 
-    private record Mail(MailText text, FoldedMail folded) {}
+    private record Mail(MailText text, FoldedMail folded) {
+        long texts() {
+            return 2L * text.header().size() + text.partHeader().size() + text.body().size() + 1;
+        }
+    }
 
     /**
      * Returns these messages, of which this object may have some.
@@ -72,6 +83,11 @@ public final class RecentMail {
     /** The length of all texts. */
     public long chars() {
         return chars;
+    }
+
+    /** The octets of heap that the messages take once they were searched: an estimate. */
+    long heap() {
+        return heap;
     }
 
     /**

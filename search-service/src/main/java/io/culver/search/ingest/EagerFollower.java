@@ -3,13 +3,18 @@ package io.culver.search.ingest;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import io.culver.search.limits.SearchLimits;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,32 +30,49 @@ public final class EagerFollower {
 
     private final LogFollower follower;
     private final boolean isEager;
+    private final Predicate<AccountId> isHere;
+    private final Predicate<AccountId> hasCopy;
     private final ScheduledExecutorService timer;
     private final Backoff backoff;
 
     /** Accounts to index, with the number of notifications since their last run. */
     private final Map<AccountId, Integer> due = new ConcurrentHashMap<>();
 
+    /** The number of accounts whose copies are being looked up. */
+    private final AtomicInteger checking = new AtomicInteger();
+
     /**
      * Creates a follower.
      *
      * @param isEager false leaves all indexing to queries
+     * @param isHere whether this node has an account's index
+     * @param hasCopy whether indexing would download the index first, which only a query is worth;
+     *     it may block
      * @param random keeps nodes that fail together from retrying together
      */
     public EagerFollower(
             LogFollower follower,
             boolean isEager,
+            Predicate<AccountId> isHere,
+            Predicate<AccountId> hasCopy,
             ScheduledExecutorService timer,
             RandomGenerator random) {
         this.follower = follower;
         this.isEager = isEager;
+        this.isHere = isHere;
+        this.hasCopy = hasCopy;
         this.timer = timer;
         this.backoff = new Backoff(SearchLimits.RETRY_FIRST, SearchLimits.RETRY_MAX, random);
     }
 
-    /** Schedules a run for an account that got new mail. */
-    public void advanced(AccountId account) {
-        if (isEager && !schedule(account, SearchLimits.FOLLOW_DELAY, 0)) {
+    /**
+     * Schedules a run for an account that got new mail.
+     *
+     * @param isStandingIn whether the account may soon be at another node
+     */
+    public void advanced(AccountId account, boolean isStandingIn) {
+        boolean isWanted = isEager && (!isStandingIn || isHere.test(account));
+        if (isWanted && !schedule(account, SearchLimits.FOLLOW_DELAY, 0)) {
             Integer notices = due.computeIfPresent(account, (_, before) -> before + 1);
             if (notices != null && notices == SearchLimits.NOTICES_MAX) {
                 follow(account, 0);
@@ -61,7 +83,8 @@ public final class EagerFollower {
     /** False if a run is scheduled already, or too many are. */
     private boolean schedule(AccountId account, Duration delay, int failures) {
         boolean isNew =
-                due.size() < SearchLimits.DUE_ACCOUNTS && due.putIfAbsent(account, 1) == null;
+                due.size() + checking.get() + follower.unfinished() < SearchLimits.DUE_ACCOUNTS
+                        && due.putIfAbsent(account, 1) == null;
         if (isNew) {
             followLater(account, 1, delay, failures);
         }
@@ -87,12 +110,23 @@ public final class EagerFollower {
     }
 
     private void follow(AccountId account, int failures) {
+        checking.incrementAndGet();
         due.remove(account);
         var _ =
-                follower.start(account)
+                CompletableFuture.supplyAsync(
+                                () -> isHere.test(account) || !hasCopy.test(account),
+                                Thread::startVirtualThread)
+                        .whenComplete((_, _) -> checking.decrementAndGet())
+                        .thenCompose(isWanted ->
+                                isWanted
+                                        ? follower.start(account)
+                                        : CompletableFuture.completedFuture(ModSeq.ZERO))
                         .whenComplete((_, failure) -> {
                             if (failure != null) {
-                                failed(account, failure, failures + 1);
+                                failed(
+                                        account,
+                                        Objects.requireNonNullElse(failure.getCause(), failure),
+                                        failures + 1);
                             }
                         });
     }

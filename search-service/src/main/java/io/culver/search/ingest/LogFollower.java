@@ -2,6 +2,7 @@ package io.culver.search.ingest;
 
 import io.culver.mime.text.MailText;
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -50,8 +51,7 @@ public final class LogFollower implements AutoCloseable {
     private final FollowListener listener;
     private final Cancellation cancellation = new Cancellation();
 
-    private final FollowerThreads runs =
-            new FollowerThreads(SearchLimits.FOLLOWED_AT_ONCE, SearchLimits.LONG_RUNS_AT_ONCE);
+    private final FollowerThreads runs;
     private final Map<AccountId, CompletableFuture<ModSeq>> running = new ConcurrentHashMap<>();
     private final LongAdder messages = new LongAdder();
 
@@ -74,6 +74,10 @@ public final class LogFollower implements AutoCloseable {
         this.threads = threads;
         this.documents = documents;
         this.metrics = metrics;
+        int longRuns =
+                indexes.settings()
+                        .fitting(SearchLimits.LONG_RUN_HEAP, SearchLimits.LONG_RUNS_AT_ONCE);
+        this.runs = new FollowerThreads(SearchLimits.FOLLOWED_AT_ONCE, longRuns);
     }
 
     /**
@@ -114,6 +118,11 @@ public final class LogFollower implements AutoCloseable {
     /** The number of accounts whose long runs wait for others. */
     int waiting() {
         return runs.waiting();
+    }
+
+    /** The number of accounts whose runs wait or are in progress. */
+    int unfinished() {
+        return running.size();
     }
 
     /** The number of indexed messages since the start. */
@@ -168,6 +177,7 @@ public final class LogFollower implements AutoCloseable {
      * @return absent if the index proved unusable and has to be rebuilt
      */
     private Optional<ModSeq> index(AccountId account) throws IOException {
+        indexes.makeRoom(DataSize.ZERO);
         try (OpenIndexes.Lease lease = indexes.borrow(account)) {
             ModSeq reached;
             try {
@@ -341,6 +351,7 @@ public final class LogFollower implements AutoCloseable {
         }
 
         private boolean addAll(List<PreparedMail> mails) throws IOException {
+            indexes.makeRoom(DataSize.ZERO);
             lease.index().add(mails);
             messages.add(mails.size());
             return true;

@@ -43,7 +43,7 @@ public final class RecentReader implements AutoCloseable {
     private final DocumentReader documents;
     private final AttachmentMetrics metrics;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(LogFacts.threads());
-    private final Semaphore permits = new Semaphore(SearchLimits.RECENT_READ_AT_ONCE);
+    private final Semaphore permits;
     private final Map<AccountId, CompletableFuture<Optional<ModSeq>>> running =
             new ConcurrentHashMap<>();
 
@@ -63,6 +63,12 @@ public final class RecentReader implements AutoCloseable {
         this.follower = follower;
         this.documents = documents;
         this.metrics = metrics;
+        this.permits =
+                new Semaphore(
+                        indexes.settings()
+                                .fitting(
+                                        SearchLimits.RECENT_READ_HEAP,
+                                        SearchLimits.RECENT_READ_AT_ONCE));
     }
 
     /**
@@ -142,7 +148,9 @@ public final class RecentReader implements AutoCloseable {
             var email = new EmailId(all.next());
             (before.text(email).isPresent() ? kept : missing).add(email);
         }
-        List<MailText> read = texts(account, missing);
+        var attachments = new AttachmentReader(feed, account, documents, metrics);
+        List<MailText> read =
+                RecentTexts.read(new FeedReader(feed, account, attachments), missing).all();
         RecentMail recent = before.next(added.upTo(), added.newest(), kept, read);
         if (recent.chars() > SearchLimits.RECENT_CHARS) {
             return Optional.empty();
@@ -159,38 +167,6 @@ public final class RecentReader implements AutoCloseable {
     private static boolean isLarge(AccountFeed.AddedContents added, RecentMail recent) {
         return added.emails().getLongCardinality() > SearchLimits.RECENT_MESSAGES / 2
                 || recent.chars() > SearchLimits.RECENT_CHARS / 2;
-    }
-
-    /** Reads those of the messages that exist. Stops early if they are too long. */
-    private List<MailText> texts(AccountId account, List<EmailId> emails) {
-        var attachments = new AttachmentReader(feed, account, documents, metrics);
-        var reader = new FeedReader(feed, account, attachments);
-        var texts = new Texts();
-        for (int from = 0; from < emails.size() && !texts.isTooLong(); ) {
-            int end = Math.min(from + SearchLimits.BATCH_MESSAGES, emails.size());
-            reader.read(emails.subList(from, end), texts::add);
-            from = end;
-        }
-        return texts.all;
-    }
-
-    /** The texts of messages, until they are too long. */
-    private static final class Texts {
-        private final List<MailText> all = new ArrayList<>();
-        private long chars;
-
-        boolean add(List<FeedReader.StoredMail> batch) {
-            for (FeedReader.StoredMail mail : batch) {
-                MailText text = mail.text();
-                all.add(text);
-                chars += text.chars();
-            }
-            return !isTooLong();
-        }
-
-        boolean isTooLong() {
-            return chars > SearchLimits.RECENT_CHARS;
-        }
     }
 
     /** Interrupts all runs and waits for their end. Callers fail with UNAVAILABLE. */

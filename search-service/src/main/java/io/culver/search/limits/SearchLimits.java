@@ -51,7 +51,13 @@ public final class SearchLimits {
     /** Characters of an account's recent messages; folded, they take as much heap again. */
     public static final int RECENT_CHARS = 1 << 22;
 
-    /** Accounts whose recent messages are read concurrently. */
+    /** The heap of such a character, written and folded, in an alphabet other than Latin. */
+    public static final int RECENT_CHAR_OCTETS = 4;
+
+    /** The heap for reading an account's recent messages, before they are folded. */
+    public static final DataSize RECENT_READ_HEAP = new DataSize(2L * RECENT_CHARS);
+
+    /** Accounts whose recent messages are read concurrently, if the heap has room. */
     public static final int RECENT_READ_AT_ONCE = 32;
 
     // Indexing
@@ -66,6 +72,9 @@ public final class SearchLimits {
      * Concurrent runs with more messages than a short one: each holds three batches on the heap.
      */
     public static final int LONG_RUNS_AT_ONCE = 4;
+
+    /** The heap of such a run, with the writer's buffer. Small heaps allow fewer runs. */
+    public static final DataSize LONG_RUN_HEAP = DataSize.ofMebibytes(48);
 
     /** Messages of a batch: about 50 ms of one processor, so that queries get their turn. */
     public static final int BATCH_MESSAGES = 100;
@@ -107,8 +116,8 @@ public final class SearchLimits {
     public static final int NOTICES_MAX = 20;
 
     /**
-     * Accounts that wait for {@link #FOLLOW_DELAY} or for a retry. Others are indexed by their next
-     * query.
+     * Accounts that wait for {@link #FOLLOW_DELAY}, a thread or a retry. Others are indexed by
+     * their next query.
      */
     public static final int DUE_ACCOUNTS = 10_000;
 
@@ -225,6 +234,18 @@ public final class SearchLimits {
     /** Octets of an index file that are uploaded at a time. */
     public static final int COPY_PIECE = 1 << 20;
 
+    /** Octets of an index file that the store keeps together, and reads for a search. */
+    public static final int COPY_CHUNK = 1 << 17;
+
+    /** Chunks that a search of a copy keeps: 8 MiB, the dictionary of a large account. */
+    public static final int COPY_CHUNKS_KEPT = 64;
+
+    /** Copies that are searched concurrently, if the heap has room. */
+    public static final int COPY_SEARCHES_AT_ONCE = 16;
+
+    /** The heap of such a search: its chunks, and the messages that the copy lacks. */
+    public static final DataSize COPY_SEARCH_HEAP = DataSize.ofMebibytes(32);
+
     /** Files that are downloaded concurrently, each with a few pieces on the heap. */
     public static final int COPY_FILES_AT_ONCE = 4;
 
@@ -250,6 +271,14 @@ public final class SearchLimits {
      * week, so that an account searched once a week keeps its index.
      */
     public static final Duration UNUSED_INDEX = Duration.ofDays(8);
+
+    // The disk
+
+    /** The free share of the indexes' room at which some are evicted: more than merges need. */
+    public static final int DISK_RESERVE_PERCENT = 15;
+
+    /** The share that is free afterwards, so that the indexes are seldom listed. */
+    public static final int DISK_FREED_PERCENT = 20;
 
     // Administration
 

@@ -269,6 +269,11 @@ class CopiesTest {
         }
 
         @Override
+        public Octets readChunk(BlobId blob, DataSize size, long offset) {
+            return copies.readChunk(blob, size, offset);
+        }
+
+        @Override
         public void drop(AccountId account, Optional<UUID> version) {
             copies.drop(account, version);
         }

@@ -11,6 +11,7 @@ import io.culver.model.Octets;
 import io.culver.search.limits.SearchLimits;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,14 @@ public class MemoryCopies implements CopyStore {
         for (Octets piece : pieces) {
             sink.accept(piece);
         }
+    }
+
+    @Override
+    public synchronized Octets readChunk(BlobId blob, DataSize size, long offset) {
+        int skipped = (int) (offset % SearchLimits.COPY_PIECE);
+        byte[] piece = pieces(blob).getOrDefault(offset - skipped, Octets.EMPTY).toArray();
+        int end = Math.min(piece.length, skipped + SearchLimits.COPY_CHUNK);
+        return Octets.wrap(Arrays.copyOfRange(piece, skipped, end));
     }
 
     private Map<Long, Octets> pieces(BlobId blob) {

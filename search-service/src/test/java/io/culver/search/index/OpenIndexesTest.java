@@ -52,7 +52,15 @@ class OpenIndexesTest {
 
     @BeforeEach
     void twoOpenAtATime() {
-        settings = new IndexSettings(root, 2, Duration.ofMinutes(5), 100, DataSize.ofMebibytes(8));
+        settings =
+                new IndexSettings(
+                        root,
+                        2,
+                        Duration.ofMinutes(5),
+                        100,
+                        DataSize.ofMebibytes(8),
+                        DataSize.ofMebibytes(256),
+                        false);
     }
 
     @Test
@@ -198,7 +206,7 @@ class OpenIndexesTest {
         var isClosing = new CountDownLatch(1);
         var mayClose = new CountDownLatch(1);
         IndexSource source =
-                (account, into) -> {
+                (account, into, _) -> {
                     if (!account.equals(ANNE)) {
                         return Optional.empty();
                     }

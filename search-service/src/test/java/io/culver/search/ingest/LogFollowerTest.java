@@ -45,7 +45,7 @@ class LogFollowerTest {
     void theNextRunResumesAfterAnError() throws Exception {
         var isBroken = new AtomicBoolean(true);
         IndexSource source =
-                (_, _) -> {
+                (_, _, _) -> {
                     if (isBroken.get()) {
                         throw new InternalError("a fault occurred in an unsafe memory access");
                     }
@@ -75,7 +75,7 @@ class LogFollowerTest {
                 var indexes =
                         new OpenIndexes(
                                 IndexSettings.of(directory),
-                                (_, _) -> Optional.empty(),
+                                (_, _, _) -> Optional.empty(),
                                 Clock.systemUTC())) {
             var blocked =
                     threads.submit(() -> assertDoesNotThrow(() -> await(isFree), "never free"));

@@ -9,6 +9,7 @@ import java.time.Duration;
 public record SearchSettings(
         @Property(name = "culver.search.address") String address,
         @Property(name = "culver.search.port") int port,
+        @Property(name = "culver.search.name") String name,
         @Property(name = "culver.search.target") String target,
         @Property(name = "culver.search.attachments") boolean attachments,
         @Property(name = "culver.search.indexing") String indexing,

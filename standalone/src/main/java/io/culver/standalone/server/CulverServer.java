@@ -17,6 +17,7 @@ import io.culver.mailbox.usecase.Peers;
 import io.culver.model.DataSize;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
+import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.trust.ProcessRole;
@@ -197,7 +198,8 @@ public final class CulverServer implements AutoCloseable {
         // Closed after the search service, which uploads its index copies when it stops.
         closers.add(GrpcServers.closing(mailbox));
         MailboxService mailboxService =
-                mailboxService(Nodes.one(tracing.calling(search)), Peers.NONE);
+                mailboxService(
+                        new SearchServiceClient(Nodes.one(tracing.calling(search))), Peers.NONE);
         Server mailboxServer =
                 GrpcServers.inProcess(
                         "mailbox-" + unique,
@@ -207,7 +209,8 @@ public final class CulverServer implements AutoCloseable {
                                 mailboxService.threads()));
         closers.add(GrpcServers.closing(mailboxServer));
         startAdministration(mailboxService, Nodes.one(tracing.calling(search)));
-        SearchService searchService = searchService(Nodes.one(tracing.calling(mailbox)));
+        SearchService searchService =
+                searchService(searchConfig(), Nodes.one(tracing.calling(mailbox)));
         Server searchServer =
                 GrpcServers.inProcess(
                         "search-" + unique,
@@ -226,16 +229,17 @@ public final class CulverServer implements AutoCloseable {
         InetSocketAddress address =
                 Addresses.of("culver.mailbox", mailbox.address(), mailbox.port());
         ServerCredentials credentials = trust.server("culver.mailbox.address", address);
-        Nodes search =
+        Nodes addressed =
                 nodes(
                         trust,
                         ProcessRole.SEARCH,
                         "culver.search.target",
                         settings.search().target());
+        NamedNodes search = SearchServiceClient.named(addressed, clock);
         HandoverSettings times = settings.handover();
         Nodes nodes = mailboxNodes(trust);
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), threads());
-        MailboxService service = mailboxService(search, peers);
+        MailboxService service = mailboxService(new SearchServiceClient(search), peers);
         var membership = new Membership(times, service.accountsInUse(), nodes, peers, meters);
         warmUp();
         Server server =
@@ -247,14 +251,15 @@ public final class CulverServer implements AutoCloseable {
         closers.add(GrpcServers.closing(server, service::leave, membership::end));
         closers.add(membership.join());
         listening.put("mailbox", address);
-        startAdministration(service, search);
+        startAdministration(service, search.nodes());
     }
 
     private void startSearch(ServiceTrust trust) {
         SearchSettings search = settings.search();
         InetSocketAddress address = Addresses.of("culver.search", search.address(), search.port());
         ServerCredentials credentials = trust.server("culver.search.address", address);
-        SearchService service = searchService(mailboxNodes(trust));
+        SearchService service =
+                searchService(searchConfig().asNode(search.name()), mailboxNodes(trust));
         warmUp();
         Server server =
                 GrpcServers.network(
@@ -267,7 +272,7 @@ public final class CulverServer implements AutoCloseable {
         listening.put("search", address);
     }
 
-    private MailboxService mailboxService(Nodes search, Peers peers) {
+    private MailboxService mailboxService(SearchServiceClient search, Peers peers) {
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), meters));
         management.decide(
                 Management.STORE, new StoreProbe(it -> store.directory().find(it), threads()));
@@ -275,7 +280,7 @@ public final class CulverServer implements AutoCloseable {
                 new MailboxService(
                         mailboxConfig(),
                         store,
-                        new SearchServiceClient(search),
+                        search,
                         peers,
                         Identities.of(settings, clock, closers),
                         clock,
@@ -313,20 +318,22 @@ public final class CulverServer implements AutoCloseable {
         }
     }
 
-    private SearchService searchService(Nodes mailbox) {
-        SearchSettings search = settings.search();
-        SearchConfig config =
-                SearchConfig.of(data.resolve("search"))
-                        .withAttachments(search.attachments())
-                        .withIndexing(
-                                NumberRange.between(
-                                        1,
-                                        OPEN_INDEXES_MAX,
-                                        "culver.search.open-indexes",
-                                        search.openIndexes()),
-                                IndexingKind.parse(search.indexing()) == IndexingKind.EAGER)
-                        .withCopies(copies(search));
+    private SearchService searchService(SearchConfig config, Nodes mailbox) {
         return closers.add(SearchService.start(config, mailbox, clock, random, meters));
+    }
+
+    private SearchConfig searchConfig() {
+        SearchSettings search = settings.search();
+        return SearchConfig.of(data.resolve("search"))
+                .withAttachments(search.attachments())
+                .withIndexing(
+                        NumberRange.between(
+                                1,
+                                OPEN_INDEXES_MAX,
+                                "culver.search.open-indexes",
+                                search.openIndexes()),
+                        IndexingKind.parse(search.indexing()) == IndexingKind.EAGER)
+                .withCopies(copies(search));
     }
 
     private CopySettings copies(SearchSettings search) {

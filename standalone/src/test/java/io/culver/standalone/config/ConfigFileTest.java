@@ -43,7 +43,7 @@ class ConfigFileTest {
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
               mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, retention: 12h, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
-              search: {address: b, port: 4, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10}
+              search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
@@ -106,6 +106,7 @@ class ConfigFileTest {
                     new SearchSettings(
                             "127.0.0.1",
                             7144,
+                            "",
                             "127.0.0.1:7144",
                             true,
                             "eager",
@@ -171,6 +172,7 @@ class ConfigFileTest {
                     new SearchSettings(
                             "b",
                             4,
+                            "n",
                             "t:4",
                             false,
                             "lazy",

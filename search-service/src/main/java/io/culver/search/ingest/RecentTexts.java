@@ -1,0 +1,43 @@
+package io.culver.search.ingest;
+
+import io.culver.mime.text.MailText;
+import io.culver.model.EmailId;
+import io.culver.search.limits.SearchLimits;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The texts of messages that an index lacks, until they are too long for the heap. */
+final class RecentTexts {
+    private final List<MailText> all = new ArrayList<>();
+    private long chars;
+
+    private RecentTexts() {}
+
+    /** Reads those of the messages that exist. Stops early if they are too long. */
+    static RecentTexts read(FeedReader reader, List<EmailId> emails) {
+        var texts = new RecentTexts();
+        for (int from = 0; from < emails.size() && !texts.isTooLong(); ) {
+            int end = Math.min(from + SearchLimits.BATCH_MESSAGES, emails.size());
+            reader.read(emails.subList(from, end), texts::add);
+            from = end;
+        }
+        return texts;
+    }
+
+    private boolean add(List<FeedReader.StoredMail> batch) {
+        for (FeedReader.StoredMail mail : batch) {
+            MailText text = mail.text();
+            all.add(text);
+            chars += text.chars();
+        }
+        return !isTooLong();
+    }
+
+    List<MailText> all() {
+        return all;
+    }
+
+    boolean isTooLong() {
+        return chars > SearchLimits.RECENT_CHARS;
+    }
+}
