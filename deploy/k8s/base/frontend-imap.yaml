@@ -6,13 +6,15 @@ metadata:
     app.kubernetes.io/name: culver
     app.kubernetes.io/component: frontend-imap
 spec:
+  # Until other processes, or the load balancer, have found a new pod.
+  minReadySeconds: 20
   selector:
     matchLabels: *labels
   template:
     metadata:
       labels: *labels
     spec:
-      terminationGracePeriodSeconds: 90
+      terminationGracePeriodSeconds: 240
       containers:
         - name: culver
           args: [serve, --role=frontend-imap, --config=/etc/culver/config/culver.yml]
@@ -23,8 +25,9 @@ spec:
               value: /etc/culver/imap/tls.crt
             - name: CULVER_IMAP_KEY
               value: /etc/culver/imap/tls.key
+            # 10,000 connections, at 50 a second.
             - name: CULVER_IMAP_DRAIN_SECONDS
-              value: "60"
+              value: "200"
             - name: CULVER_SIEVE_ENABLED
               value: "true"
           ports:
@@ -34,7 +37,7 @@ spec:
               containerPort: 1993
             - name: sieve
               containerPort: 4190
-          # First, the load balancer stops sending clients. Then, they are disconnected over CULVER_IMAP_DRAIN_SECONDS.
+          # First, the load balancer stops sending clients. Then, they are disconnected within CULVER_IMAP_DRAIN_SECONDS.
           lifecycle:
             preStop:
               sleep:

@@ -1,5 +1,5 @@
-# A cluster: each role as a deployment of its own. An overlay adds the config map "culver" with culver.yml, and the
-# secrets that the deployments name.
+# A cluster: each role as a workload of its own. An overlay adds the config map "culver" with culver.yml, and the
+# secrets that the pods name.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 
@@ -13,6 +13,9 @@ resources:
   - search.yaml
 
 patches:
+  - path: roles.yaml
+    target:
+      kind: Deployment|StatefulSet
   - path: deployment.yaml
     target:
       kind: Deployment

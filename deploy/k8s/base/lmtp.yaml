@@ -6,6 +6,8 @@ metadata:
     app.kubernetes.io/name: culver
     app.kubernetes.io/component: lmtp
 spec:
+  # Until other processes, or the load balancer, have found a new pod.
+  minReadySeconds: 20
   selector:
     matchLabels: *labels
   template:

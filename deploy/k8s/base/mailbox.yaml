@@ -6,19 +6,25 @@ metadata:
     app.kubernetes.io/name: culver
     app.kubernetes.io/component: mailbox
 spec:
+  # 20 seconds until all processes have found a new pod by DNS, and 60 in which it takes its accounts.
+  minReadySeconds: 80
   selector:
     matchLabels: *labels
   template:
     metadata:
       labels: *labels
     spec:
-      terminationGracePeriodSeconds: 60
+      # 20 seconds to hand accounts over, 10 for running calls, and the rest for checkpoints.
+      terminationGracePeriodSeconds: 90
       containers:
         - name: culver
           args: [serve, --role=mailbox, --config=/etc/culver/config/culver.yml]
           env:
             - name: CULVER_MAILBOX_ADDRESS
               value: 0.0.0.0
+            # 1.2 GiB of the heap of 3 GiB: 1,800 accounts of 10,000 messages.
+            - name: CULVER_MAILBOX_ACCOUNT_HEAP_PERCENT
+              value: "40"
             - name: CULVER_MAILBOX_CREDENTIAL_KEYS
               value: /etc/culver/secrets/credential-keys
             - name: CULVER_CASSANDRA_PASSWORD_FILE
@@ -31,9 +37,9 @@ spec:
           resources:
             requests:
               cpu: "1"
-              memory: 2Gi
+              memory: 6Gi
             limits:
-              memory: 2Gi
+              memory: 6Gi
           volumeMounts:
             - name: secrets
               mountPath: /etc/culver/secrets

@@ -1,11 +1,21 @@
+# Each pod keeps its name and its volume, and so its accounts and their indexes.
 apiVersion: apps/v1
-kind: Deployment
+kind: StatefulSet
 metadata:
   name: search
   labels: &labels
     app.kubernetes.io/name: culver
     app.kubernetes.io/component: search
 spec:
+  serviceName: search
+  # Pods start together; an update still replaces one at a time.
+  podManagementPolicy: Parallel
+  # Indexes contain mail, and only a running pod deletes those of deleted accounts.
+  persistentVolumeClaimRetentionPolicy:
+    whenDeleted: Delete
+    whenScaled: Delete
+  # Until other processes, or the load balancer, have found a new pod.
+  minReadySeconds: 20
   selector:
     matchLabels: *labels
   template:
@@ -19,6 +29,10 @@ spec:
           env:
             - name: CULVER_SEARCH_ADDRESS
               value: 0.0.0.0
+            - name: CULVER_SEARCH_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
           ports:
             - name: search
               containerPort: 7144
@@ -33,6 +47,14 @@ spec:
         - name: services
           secret:
             secretName: search-certificate
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 100Gi
 ---
 apiVersion: v1
 kind: Service

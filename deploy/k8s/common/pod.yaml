@@ -18,6 +18,8 @@ spec:
       containers:
         - name: culver
           image: culver
+          # The pod's status then shows why a process has exited, such as OutOfMemoryError.
+          terminationMessagePolicy: FallbackToLogsOnError
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true

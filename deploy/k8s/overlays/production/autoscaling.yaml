@@ -85,7 +85,7 @@ metadata:
 spec:
   scaleTargetRef:
     apiVersion: apps/v1
-    kind: Deployment
+    kind: StatefulSet
     name: search
   minReplicas: 3
   maxReplicas: 30

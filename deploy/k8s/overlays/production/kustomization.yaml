@@ -23,6 +23,8 @@ patches:
   # With the custom metrics API:
   # - path: connections.yaml
   #   target: {kind: HorizontalPodAutoscaler, name: frontend-imap}
+  # - path: loads.yaml
+  #   target: {kind: HorizontalPodAutoscaler, name: mailbox}
 
 images:
   - name: culver

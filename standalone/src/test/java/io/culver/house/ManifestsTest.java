@@ -145,11 +145,11 @@ class ManifestsTest {
         Set<String> strict = new HashSet<>();
         double cores = 0;
         double gibibytes = 0;
-        for (Deployment deployment : all(Deployment.class, MANIFESTS.resolve(PRODUCTION))) {
-            PodSpec pod = deployment.getSpec().getTemplate().getSpec();
+        for (PodTemplateSpec template : templates()) {
+            PodSpec pod = template.getSpec();
             if (pod.getTopologySpreadConstraints().stream()
                     .anyMatch(it -> it.getWhenUnsatisfiable().equals("DoNotSchedule"))) {
-                strict.add(deployment.getMetadata().getName());
+                strict.add(template.getMetadata().getLabels().get("app.kubernetes.io/component"));
             }
             Map<String, Quantity> requests =
                     pod.getContainers().getFirst().getResources().getRequests();
@@ -166,6 +166,34 @@ class ManifestsTest {
         assertTrue(Files.readString(MANIFESTS.resolve("README.md")).contains(sum), sum);
     }
 
+    private static List<PodTemplateSpec> templates() throws IOException, InterruptedException {
+        return resources(MANIFESTS.resolve(PRODUCTION)).stream()
+                .flatMap(it -> template(it).stream())
+                .toList();
+    }
+
+    @Test
+    void searchPodsKeepTheirNamesAndIndexes() throws IOException, InterruptedException {
+        Path overlay = MANIFESTS.resolve(PRODUCTION);
+        var search = all(StatefulSet.class, overlay).getFirst().getSpec();
+        assertEquals("data", search.getVolumeClaimTemplates().getFirst().getMetadata().getName());
+        assertEquals("metadata.name", keys(search.getTemplate()).get("culver.search.name"));
+        assertEquals(
+                List.of("search"),
+                all(HorizontalPodAutoscaler.class, overlay).stream()
+                        .map(it -> it.getSpec().getScaleTargetRef())
+                        .filter(it -> it.getKind().equals("StatefulSet"))
+                        .map(it -> it.getName())
+                        .toList());
+    }
+
+    /** The value of a variable, or the field of the pod that it comes from. */
+    private static String value(EnvVar variable) {
+        return variable.getValueFrom() == null
+                ? variable.getValue()
+                : variable.getValueFrom().getFieldRef().getFieldPath();
+    }
+
     private static Optional<PodTemplateSpec> template(KubernetesResource resource) {
         return switch (resource) {
             case Deployment deployment -> Optional.of(deployment.getSpec().getTemplate());
@@ -179,7 +207,7 @@ class ManifestsTest {
         Map<String, String> variables =
                 pod.getSpec().getContainers().getFirst().getEnv().stream()
                         .filter(it -> !it.getName().equals("CULVER_JAVA_OPTS"))
-                        .collect(Collectors.toMap(EnvVar::getName, EnvVar::getValue));
+                        .collect(Collectors.toMap(EnvVar::getName, ManifestsTest::value));
         Map<String, Object> keys = EnvironmentVariables.keys(variables);
         assertEquals(variables.size(), keys.size(), () -> variables + " set only " + keys);
         return keys;
