@@ -1,6 +1,7 @@
 package io.culver.mailbox.domain;
 
 import io.culver.model.MessageRow;
+import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -58,6 +59,17 @@ final class ContentColumns {
 
     long uid(int row) {
         return Integer.toUnsignedLong(uids[row]);
+    }
+
+    /** Adds the UIDs range by range, as each SELECT needs them all. */
+    void addUidsTo(UidSet.Builder set) {
+        int first = 0;
+        for (int row = 1; row <= uids.length; row++) {
+            if (row == uids.length || uids[row] != uids[row - 1] + 1) {
+                set.add(new Uid(uid(first)), new Uid(uid(row - 1)));
+                first = row;
+            }
+        }
     }
 
     /** The rows whose UIDs are in one of these ascending ranges. */

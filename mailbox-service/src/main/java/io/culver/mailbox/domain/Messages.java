@@ -86,11 +86,7 @@ public final class Messages {
 
     public UidSet uids() {
         UidSet.Builder uids = UidSet.builder();
-        for (Segment segment : segments) {
-            for (int row = 0; row < segment.count(); row++) {
-                uids.add(segment.uid(row));
-            }
-        }
+        segments.forEach(it -> it.contents().addUidsTo(uids));
         return uids.build();
     }
 
