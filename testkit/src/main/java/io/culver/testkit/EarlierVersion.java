@@ -5,13 +5,28 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * The oldest version whose stores this version can read, and whose processes can run in one cluster
- * with those of this version. It is built from the repository's history.
+ * The versions whose stores this version reads, and whose processes can run in one cluster with
+ * those of this version. They are built from the repository's history.
  */
-public final class EarlierVersion {
+public enum EarlierVersion {
+    /** Embedded format 2; Cassandra's schema up to V003. */
+    FIRST("2f6b57b"),
+
+    /** Cassandra's schema up to V012. */
+    SECOND("6afb5745");
+
     private static final Path BUILD = Path.of("..", "standalone", "src", "test", "past", "build");
 
-    private EarlierVersion() {}
+    private final String commit;
+
+    EarlierVersion(String commit) {
+        this.commit = commit;
+    }
+
+    /** The abbreviated id of the version's commit. */
+    public String commit() {
+        return commit;
+    }
 
     /**
      * Returns the checkout of the earlier version; {@code ./culver} there starts that version. The
@@ -19,14 +34,14 @@ public final class EarlierVersion {
      *
      * @throws IOException if it cannot be built, for instance because the history is missing
      */
-    public static Path checkout() throws IOException, InterruptedException {
+    public Path checkout() throws IOException, InterruptedException {
         Process build =
-                new ProcessBuilder(BUILD.toString())
+                new ProcessBuilder(BUILD.toString(), commit)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         String printed = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (build.waitFor() != 0) {
-            throw new IOException("The earlier version was not built; see standard error");
+            throw new IOException("Commit " + commit + " was not built; see standard error");
         }
         return Path.of(printed.strip());
     }

@@ -94,7 +94,7 @@ class StormIT {
                         List.of(Fault.F44),
                         Duration.ofSeconds(5),
                         Duration.ZERO,
-                        Map.of("all 1", EarlierVersion.checkout()));
+                        Map.of("all 1", EarlierVersion.FIRST.checkout()));
         Map<String, Integer> violations = Checker.check(events, PUSH).counts();
         System.out.println(violations);
         assertTrue(violations.containsKey("I5"), violations::toString);

@@ -21,13 +21,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/**
- * Storms on a cluster whose processes run different versions. The earlier version is the first that
- * rolling upgrades start from.
- */
+/** Storms on a cluster whose processes run different versions. */
 @Tag("proof")
 class UpgradeIT {
     private static final ClusterSetting SIZE = new ClusterSetting(1, 2, 2, 2, true);
@@ -41,11 +39,12 @@ class UpgradeIT {
 
     @TempDir private Path folder;
 
-    @Test
-    void clientsOfBothVersionsSeeTheSame() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void clientsOfBothVersionsSeeTheSame(EarlierVersion version) throws Exception {
         List<String> earlier = List.of("mailbox 1", "search 1", "frontend-imap 1");
         Queue<Event> history = new ConcurrentLinkedQueue<>();
-        try (StormCluster cluster = start(earlier)) {
+        try (StormCluster cluster = start(version, earlier)) {
             new StormRun(cluster, setting(cluster, OPERATIONS), Duration.ZERO, history::add)
                     .repeat(List.of(), Duration.ZERO);
         }
@@ -53,14 +52,15 @@ class UpgradeIT {
     }
 
     /** In the order of docs/upgrading.md: mailbox nodes, search nodes, front ends. */
-    @Test
-    void aRollingUpgradeRefusesNothing() throws Exception {
+    @ParameterizedTest
+    @EnumSource
+    void aRollingUpgradeRefusesNothing(EarlierVersion version) throws Exception {
         List<String> all =
                 Stream.of("mailbox", "search", "frontend-imap")
                         .flatMap(role -> Stream.of(role + " 1", role + " 2"))
                         .toList();
         Queue<Event> history = new ConcurrentLinkedQueue<>();
-        try (StormCluster cluster = start(all)) {
+        try (StormCluster cluster = start(version, all)) {
             cluster.members().forEach(process -> process.use(Optional.empty()));
             new StormRun(
                             cluster,
@@ -72,8 +72,9 @@ class UpgradeIT {
         check(List.copyOf(history));
     }
 
-    private StormCluster start(List<String> earlier) throws IOException, InterruptedException {
-        Path checkout = EarlierVersion.checkout();
+    private StormCluster start(EarlierVersion version, List<String> earlier)
+            throws IOException, InterruptedException {
+        Path checkout = version.checkout();
         Map<String, Path> checkouts =
                 earlier.stream().collect(Collectors.toMap(Function.identity(), _ -> checkout));
         StormCluster cluster = StormCluster.start(SIZE, List.of(), folder, checkouts);

@@ -24,21 +24,20 @@ import java.util.Locale;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Opens the stores in {@code src/test/past}, which an earlier version wrote, and compares
- * everything that clients see with what that version showed. {@code -Dpast=rewrite} writes them
- * again.
+ * Opens the stores in {@code src/test/past}, which earlier versions wrote, and compares everything
+ * that clients see with what these showed. {@code -Dpast=COMMIT} writes those of one version again.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class PastStoresIT {
-    private static final boolean REWRITE = "rewrite".equals(System.getProperty("past"));
+    private static final String REWRITTEN = System.getProperty("past", "");
     private static final Path STORES = Path.of("src", "test", "past");
-    private static final String KEYSPACE = "past";
 
     private static final int TERMINATED = 143; // 128 + SIGTERM
 
@@ -54,13 +53,14 @@ class PastStoresIT {
         imap = new InetSocketAddress(InetAddress.getLoopbackAddress(), CulverProcess.freePort());
     }
 
-    @Test
-    void embeddedStore() throws IOException, InterruptedException {
-        Path archive = STORES.resolve("embedded.zip");
-        Path shown = STORES.resolve("embedded.txt");
+    @ParameterizedTest
+    @EnumSource(names = "FIRST")
+    void embeddedStore(EarlierVersion version) throws IOException, InterruptedException {
+        Path archive = file(version, "embedded.zip");
+        Path shown = file(version, "embedded.txt");
         configure("store: embedded");
-        if (REWRITE) {
-            write(shown);
+        if (version.commit().equals(REWRITTEN)) {
+            write(version, shown);
             FolderArchive.pack(data, archive);
         } else {
             FolderArchive.unpack(archive, data);
@@ -69,10 +69,12 @@ class PastStoresIT {
     }
 
     /** Only the store is kept, so search indexes are downloaded from their copies in it. */
-    @Test
-    void cassandraStore() throws IOException, InterruptedException {
-        Path archive = STORES.resolve("cassandra.cql.gz");
-        Path shown = STORES.resolve("cassandra.txt");
+    @ParameterizedTest
+    @EnumSource(names = "FIRST")
+    void cassandraStore(EarlierVersion version) throws IOException, InterruptedException {
+        Path archive = file(version, "cassandra.cql.gz");
+        Path shown = file(version, "cassandra.txt");
+        String name = version == EarlierVersion.FIRST ? "past" : "past_" + version.commit();
         CassandraNode node = CassandraNode.shared();
         String contactPoint =
                 node.contactPoint().getHostString() + ":" + node.contactPoint().getPort();
@@ -81,13 +83,13 @@ class PastStoresIT {
                 store: cassandra
                   cassandra: {contact-points: "%s", keyspace: %s}\
                 """
-                        .formatted(contactPoint, KEYSPACE));
+                        .formatted(contactPoint, name));
         try (var keyspace = new StoredKeyspace(node)) {
-            if (REWRITE) {
-                write(shown);
+            if (version.commit().equals(REWRITTEN)) {
+                write(version, shown);
                 try (var out = new GZIPOutputStream(Files.newOutputStream(archive));
                         var text = new PrintWriter(out, false, StandardCharsets.UTF_8)) {
-                    keyspace.save(KEYSPACE, text);
+                    keyspace.save(name, text);
                 }
             } else {
                 try (var in = new GZIPInputStream(Files.newInputStream(archive));
@@ -97,6 +99,10 @@ class PastStoresIT {
             }
         }
         assertShownAsBefore(shown);
+    }
+
+    private static Path file(EarlierVersion version, String name) {
+        return STORES.resolve(version.commit()).resolve(name);
     }
 
     private void configure(String store) throws IOException {
@@ -118,21 +124,24 @@ class PastStoresIT {
     }
 
     /** Runs the earlier version twice, so that it also loads an account that it stored. */
-    private void write(Path shown) throws IOException, InterruptedException {
-        runEarlierVersion(administration -> new PastMail(imap, administration).fill());
-        runEarlierVersion(administration -> {
-            new PastMail(imap, administration).restore();
-            Files.write(shown, ShownMail.ofAll(imap, administration));
-            administration.deleteAccount(new LoginName(PastMail.CAROL));
-        });
+    private void write(EarlierVersion version, Path shown)
+            throws IOException, InterruptedException {
+        run(version, administration -> new PastMail(imap, administration).fill());
+        run(
+                version,
+                administration -> {
+                    new PastMail(imap, administration).restore();
+                    Files.write(shown, ShownMail.ofAll(imap, administration));
+                    administration.deleteAccount(new LoginName(PastMail.CAROL));
+                });
     }
 
     private interface Work {
         void with(AdministrationClient administration) throws IOException;
     }
 
-    private void runEarlierVersion(Work work) throws IOException, InterruptedException {
-        Path checkout = EarlierVersion.checkout();
+    private void run(EarlierVersion version, Work work) throws IOException, InterruptedException {
+        Path checkout = version.checkout();
         try (CulverProcess earlier =
                 CulverProcess.startIn(checkout, "serve", "--config=" + config)) {
             try (AdministrationClient administration = AdministrationClient.open(data)) {

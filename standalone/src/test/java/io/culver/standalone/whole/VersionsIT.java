@@ -15,19 +15,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs each service with an earlier version of the services that it calls and that call it. The
  * front end must match the transcripts of its own version, which use all calls between services.
  */
 @Tag("proof")
+@ParameterizedClass
+@EnumSource(EarlierVersion.class)
 class VersionsIT {
     private static final Path TRANSCRIPTS = Path.of("frontend-imap", "src", "test", "transcripts");
 
@@ -43,35 +46,32 @@ class VersionsIT {
                     "qresync/sequence-match.imap",
                     "replace/two-sessions.imap");
 
-    @TempDir private static Path folder;
+    @TempDir private Path folder;
 
-    private static final List<Cluster> CLUSTERS = new ArrayList<>();
+    private final List<Cluster> clusters = new ArrayList<>();
 
-    private static Path earlier;
+    private final EarlierVersion version;
+    private final Path earlier;
 
-    @BeforeAll
-    static void build() throws IOException, InterruptedException {
-        earlier = EarlierVersion.checkout();
+    VersionsIT(EarlierVersion version) throws IOException, InterruptedException {
+        this.version = version;
+        earlier = version.checkout();
     }
 
-    @AfterAll
-    static void stop() {
-        CLUSTERS.forEach(Cluster::close);
+    @AfterEach
+    void stop() {
+        clusters.forEach(Cluster::close);
     }
 
     @TestFactory
     Stream<DynamicTest> earlierFrontEndAndSearchNode() throws IOException, InterruptedException {
-        return sessions(
-                "earlier_front_end", CulverProcess::start, VersionsIT::startEarlier, earlier);
+        return sessions("earlier_front_end", CulverProcess::start, this::startEarlier, earlier);
     }
 
     @TestFactory
     Stream<DynamicTest> earlierMailboxNode() throws IOException, InterruptedException {
         return sessions(
-                "earlier_mailbox_node",
-                VersionsIT::startEarlier,
-                CulverProcess::start,
-                Path.of(".."));
+                "earlier_mailbox_node", this::startEarlier, CulverProcess::start, Path.of(".."));
     }
 
     @Test
@@ -107,7 +107,7 @@ class VersionsIT {
     }
 
     /** Runs a command that must succeed, and returns the lines that it prints. */
-    private static List<String> runEarlier(Path data, String... arguments)
+    private List<String> runEarlier(Path data, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
         command.add(earlier.resolve("culver").toString());
@@ -121,18 +121,19 @@ class VersionsIT {
         }
     }
 
-    private static CulverProcess startEarlier(String... arguments)
+    private CulverProcess startEarlier(String... arguments)
             throws IOException, InterruptedException {
         return CulverProcess.startIn(earlier, arguments);
     }
 
-    private static Stream<DynamicTest> sessions(
+    private Stream<DynamicTest> sessions(
             String keyspace, Cluster.Program mailboxNode, Cluster.Program others, Path frontEnd)
             throws IOException, InterruptedException {
         int mailbox = CulverProcess.freePort();
         int imap = CulverProcess.freePort();
-        var cluster = new Cluster(folder, CassandraNode.shared(), keyspace);
-        CLUSTERS.add(cluster);
+        var cluster =
+                new Cluster(folder, CassandraNode.shared(), keyspace + "_" + version.commit());
+        clusters.add(cluster);
         cluster.use(mailboxNode);
         var _ = cluster.startMailbox(mailbox);
         cluster.use(others);
@@ -144,7 +145,7 @@ class VersionsIT {
     }
 
     /** Whether both versions behave as the transcript says. */
-    private static boolean isCommon(String transcript) {
+    private boolean isCommon(String transcript) {
         return !CHANGED.contains(transcript)
                 && Files.exists(earlier.resolve(TRANSCRIPTS).resolve(transcript));
     }
