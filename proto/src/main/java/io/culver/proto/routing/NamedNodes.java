@@ -46,6 +46,9 @@ public final class NamedNodes implements ClientInterceptor {
 
     private volatile Instant changed = Instant.MIN;
 
+    /** Stays true while the only ready node has not reported its name yet. */
+    private volatile boolean hasSeenNames;
+
     private NamedNodes(Nodes nodes, Function<Channel, String> requestName, InstantSource clock) {
         this.nodes = nodes;
         this.requestName = requestName;
@@ -86,7 +89,7 @@ public final class NamedNodes implements ClientInterceptor {
      * a node that only stands in for another one.
      */
     public boolean isSettling() {
-        return !addresses.isEmpty() && clock.instant().isBefore(changed.plus(SETTLING));
+        return hasSeenNames && clock.instant().isBefore(changed.plus(SETTLING));
     }
 
     private synchronized void followRing() {
@@ -97,6 +100,7 @@ public final class NamedNodes implements ClientInterceptor {
         for (String address : now) {
             var node = new Node();
             if (ready.putIfAbsent(address, node) == null) {
+                changed = clock.instant();
                 THREADS.execute(() -> identify(address, node));
             }
         }
@@ -146,6 +150,9 @@ public final class NamedNodes implements ClientInterceptor {
             }
         }
         changed = clock.instant();
+        if (hasNames) {
+            hasSeenNames = true;
+        }
         addresses = hasNames ? Map.copyOf(found) : Map.of();
     }
 
