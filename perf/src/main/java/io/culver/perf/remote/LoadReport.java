@@ -45,7 +45,7 @@ final class LoadReport {
             text.format("# Load test: %s\n\n", hasPassed() ? "passed" : "FAILED");
             text.format("- **Load**: %s\n", parts.getFirst().setting());
             text.format("- **Start**: %s\n", Instant.ofEpochSecond(steps.firstKey()));
-            text.format("- **Served**: %,.1f commands a second\n", figures.perSecond());
+            text.format("- **Served**: %,.1f commands a second\n", served());
             text.format(
                     "- **Deliveries**: %,d acknowledged; %,d missing, %,d never announced to a phone, %,d could not be checked\n",
                     deliveries.acknowledged(),
@@ -63,6 +63,12 @@ final class LoadReport {
             writeIncidents(text);
             return text.toString();
         }
+    }
+
+    /** Leaves out commands that ended after the timed load, or any rate would seem to be served. */
+    private double served() {
+        long commands = steps.values().stream().mapToLong(it -> it.commands().count()).sum();
+        return commands * 1e9 / figures.length().toNanos();
     }
 
     private long secondsTogether() {

@@ -1,0 +1,36 @@
+package io.culver.perf.remote;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.perf.day.Command;
+import io.culver.perf.day.Deliveries;
+import io.culver.perf.day.Figures;
+import io.culver.perf.day.Times;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Test;
+
+class LoadReportTest {
+    @Test
+    void doesNotCountTheBacklogAsServed() {
+        var all = new Figures(Duration.ofSeconds(2), Map.of(Command.NOOP, times(600)), Map.of());
+        var step = new PartResult.Step(0, 2, times(100), Times.NONE, 0);
+        var part = new PartResult(Part.WHOLE, "", "", all, Deliveries.NONE, List.of(step));
+
+        String text = new LoadReport(List.of(part)).text();
+
+        assertTrue(text.contains("**Served**: 50.0 commands"), text);
+    }
+
+    private static Times times(int count) {
+        var histogram = new Histogram(2);
+        histogram.recordValueWithCount(100, count);
+        ByteBuffer buffer = ByteBuffer.allocate(histogram.getNeededByteBufferCapacity());
+        histogram.encodeIntoCompressedByteBuffer(buffer);
+        return Times.parse(Base64.getEncoder().encodeToString(buffer.array()));
+    }
+}
