@@ -1,5 +1,6 @@
 package io.culver.perf.scale;
 
+import io.culver.perf.remote.RemoteProgram;
 import io.culver.perf.report.Machine;
 import io.culver.perf.server.CulverBuild;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -25,6 +26,9 @@ public final class ScaleProgram {
         Path home = Path.of(arguments[0]);
         Path directory = Path.of(arguments[1]);
         List<String> given = List.of(arguments).subList(2, arguments.length);
+        if (RemoteProgram.isAskedFor(given)) {
+            RemoteProgram.main(given.toArray(String[]::new));
+        }
         System.exit(onOwnCluster(home, directory, given));
     }
 
@@ -61,6 +65,7 @@ public final class ScaleProgram {
         for (ScaleCase one : ScaleCase.values()) {
             text.append("\n  %-11s %s".formatted(one.text(), one.title()));
         }
-        return text.toString();
+        return text.append("\n\nFor a cluster that is already running: perf/scale --server --help")
+                .toString();
     }
 }
