@@ -5,6 +5,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.SearchGrpc;
+import io.grpc.BindableService;
 import io.grpc.Channel;
 import io.grpc.EquivalentAddressGroup;
 import io.grpc.ManagedChannel;
@@ -28,7 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** In-process servers that record the calls they receive, and channels to them. */
@@ -38,6 +41,7 @@ final class TestNodes implements AutoCloseable {
     private final Map<String, Server> servers = new ConcurrentHashMap<>();
     private final Map<AccountId, String> receivers = new ConcurrentHashMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
+    private final List<NameResolver.Listener2> resolving = new CopyOnWriteArrayList<>();
 
     TestNodes() {
         NameResolverRegistry.getDefaultRegistry().register(provider);
@@ -54,6 +58,10 @@ final class TestNodes implements AutoCloseable {
                         response.onCompleted();
                     }
                 };
+        start(name, service);
+    }
+
+    void start(String name, BindableService service) throws IOException {
         servers.put(name, InProcessServerBuilder.forName(name).addService(service).build().start());
     }
 
@@ -63,9 +71,13 @@ final class TestNodes implements AutoCloseable {
 
     /** Opens a new channel to these nodes. */
     Nodes to(String... names) {
+        return to(Nodes::ring, names);
+    }
+
+    Nodes to(Function<InProcessChannelBuilder, Ring> rings, String... names) {
         InProcessChannelBuilder builder =
                 InProcessChannelBuilder.forTarget(scheme + ":///" + String.join(",", names));
-        Ring ring = Nodes.ring(builder);
+        Ring ring = rings.apply(builder);
         ManagedChannel channel = builder.build();
         channels.add(channel);
         var _ = channel.getState(true);
@@ -91,6 +103,32 @@ final class TestNodes implements AutoCloseable {
 
     String receiverOf(AccountId account) {
         return receivers.getOrDefault(account, "no node");
+    }
+
+    /** From now on, all targets name these nodes. */
+    void rename(String... names) {
+        resolving.forEach(it -> it.onResult(resolved(names)));
+    }
+
+    private static NameResolver.ResolutionResult resolved(String... names) {
+        List<EquivalentAddressGroup> addresses =
+                Arrays.stream(names)
+                        .map(InProcessSocketAddress::new)
+                        .map(EquivalentAddressGroup::new)
+                        .toList();
+        return NameResolver.ResolutionResult.newBuilder()
+                .setAddressesOrError(StatusOr.fromValue(addresses))
+                .build();
+    }
+
+    /** Returns whether all channels ended without being forced. */
+    boolean shutDownChannels() throws InterruptedException {
+        for (ManagedChannel channel : channels) {
+            if (!channel.shutdown().awaitTermination(1, TimeUnit.MINUTES)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Makes all channels reconnect to missing nodes immediately. */
@@ -132,11 +170,6 @@ final class TestNodes implements AutoCloseable {
             if (!scheme.equals(target.getScheme())) {
                 return null;
             }
-            List<EquivalentAddressGroup> addresses =
-                    Arrays.stream(target.getPath().substring(1).split(",", -1))
-                            .map(InProcessSocketAddress::new)
-                            .map(EquivalentAddressGroup::new)
-                            .toList();
             return new NameResolver() {
                 @Override
                 public String getServiceAuthority() {
@@ -145,10 +178,8 @@ final class TestNodes implements AutoCloseable {
 
                 @Override
                 public void start(Listener2 listener) {
-                    listener.onResult(
-                            ResolutionResult.newBuilder()
-                                    .setAddressesOrError(StatusOr.fromValue(addresses))
-                                    .build());
+                    resolving.add(listener);
+                    listener.onResult(resolved(target.getPath().substring(1).split(",", -1)));
                 }
 
                 @Override

@@ -17,10 +17,13 @@ import io.culver.model.QuotaLimits;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
+import io.culver.proto.mailbox.v1.ChangesGrpc;
+import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
+import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
@@ -143,6 +146,36 @@ class MembershipTest {
         useAll();
         assertEquals(ACCOUNTS.size(), joining.loads());
         assertTrue(caller.ring().losses() > 0);
+    }
+
+    /** Such a front end watches an account at the joining node before the account moves there. */
+    @Test
+    void announcesChangesToWhereAFrontEndWithoutWeightsWatches() {
+        Node first = start(0, true, LONG);
+        awaitFull(1, caller.ring());
+        var _ = start(1, false, LONG);
+        awaitFull(2, caller.ring(), first.ring);
+        Node joining = start(2, true, Duration.ofHours(1));
+        await(() -> caller.ring().ready().size() == 3 && first.ring.ready().size() == 3);
+        Routes plain = caller.ring().routes().with(joining.name, Weight.FULL);
+        AccountId account =
+                ACCOUNTS.stream()
+                        .filter(it -> plain.nodeOf(it).equals(Optional.of(joining.name)))
+                        .filter(it -> first.ring.nodeOf(it).equals(Optional.of(first.name)))
+                        .findFirst()
+                        .orElseThrow();
+
+        var _ =
+                Calls.within(LONG, MailboxesGrpc.newBlockingStub(caller.of(account)))
+                        .create(
+                                CreateRequest.newBuilder()
+                                        .setAccountId(IdCodec.encode(account))
+                                        .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
+                                        .setName("new")
+                                        .build());
+
+        String announce = ChangesGrpc.getAnnounceMethod().getFullMethodName();
+        await(() -> joining.meters.find("rpc_seconds").tag("method", announce).timer() != null);
     }
 
     @Test
