@@ -54,7 +54,7 @@ class PastStoresIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = "FIRST")
+    @EnumSource
     void embeddedStore(EarlierVersion version) throws IOException, InterruptedException {
         Path archive = file(version, "embedded.zip");
         Path shown = file(version, "embedded.txt");
@@ -70,7 +70,7 @@ class PastStoresIT {
 
     /** Only the store is kept, so search indexes are downloaded from their copies in it. */
     @ParameterizedTest
-    @EnumSource(names = "FIRST")
+    @EnumSource
     void cassandraStore(EarlierVersion version) throws IOException, InterruptedException {
         Path archive = file(version, "cassandra.cql.gz");
         Path shown = file(version, "cassandra.txt");
