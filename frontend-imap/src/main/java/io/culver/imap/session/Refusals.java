@@ -52,7 +52,7 @@ final class Refusals {
             return replyTo(refusal);
         }
         return isFlood(refusal)
-                ? Reply.no(UNAVAILABLE, TOO_MANY_LOGINS + "; try again in 30 seconds")
+                ? Reply.no(UNAVAILABLE, TOO_MANY_LOGINS + "; retry in 30 seconds")
                 : unavailable(refusal);
     }
 

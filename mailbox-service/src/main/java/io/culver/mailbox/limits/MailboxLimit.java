@@ -17,7 +17,7 @@ public enum MailboxLimit {
     QUEUE_TIME(MailError.UNAVAILABLE, "The account is busy"),
     LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),
     COMMIT_OCTETS(MailError.LIMIT, "Too many messages at once"),
-    HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; try again in 30 seconds"),
+    HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
     ALIASES(MailError.LIMIT, "The account has too many aliases"),
     APP_PASSWORDS(MailError.LIMIT, "Too many app passwords"),
     GROUPS(MailError.LIMIT, "The user is in too many groups"),
