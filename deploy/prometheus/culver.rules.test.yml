@@ -40,6 +40,19 @@ tests:
             exp_annotations:
               summary: Accounts stay in the memory of small for less than a minute
               runbook: docs/repair.md#accounts-do-not-fit
+  - name: an account that is too large is noticed at once
+    interval: 1m
+    input_series:
+      - {series: 'culver_owner_too_large_total{instance="a"}', values: '0x10 1x30'}
+    alert_rule_test:
+      - {alertname: CulverAccountTooLarge, eval_time: 10m, exp_alerts: []}
+      - alertname: CulverAccountTooLarge
+        eval_time: 12m
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: An account is too large for the heap of a
+              runbook: docs/repair.md#account-too-large
   - name: a refused load is noticed at once
     interval: 1m
     input_series:

@@ -88,6 +88,13 @@ groups:
         annotations:
           summary: "Accounts stay in the memory of {{ $labels.instance }} for less than a minute"
           runbook: docs/repair.md#accounts-do-not-fit
+      - alert: CulverAccountTooLarge
+        expr: >-
+          increase(culver_owner_too_large_total[10m]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "An account is too large for the heap of {{ $labels.instance }}"
+          runbook: docs/repair.md#account-too-large
       - alert: CulverLoadsRefused
         expr: >-
           increase(culver_owner_loads_refused_total[10m]) > 0

@@ -14,10 +14,11 @@ import java.util.random.RandomGenerator;
  *
  * @param retention how long deleted data are retained
  * @param modelQuota the quota of the account
+ * @param evicts whether nodes have so little heap that they evict the account all the time
  */
-record NodeSettings(Duration retention, LogBounds bounds, ModelQuota modelQuota) {
+record NodeSettings(Duration retention, LogBounds bounds, ModelQuota modelQuota, boolean evicts) {
 
-    static NodeSettings random(RandomGenerator random) {
+    static NodeSettings random(RandomGenerator random, boolean evicts) {
         boolean isShort = random.nextBoolean();
         return new NodeSettings(
                 isShort ? Duration.ofSeconds(20 + random.nextInt(100)) : Duration.ofDays(14),
@@ -27,7 +28,8 @@ record NodeSettings(Duration retention, LogBounds bounds, ModelQuota modelQuota)
                         random.nextInt(3) == 0
                                 ? 1_000 + random.nextInt(4_000)
                                 : ModelQuota.UNLIMITED,
-                        random.nextInt(3) == 0 ? 2 + random.nextInt(3) : ModelQuota.UNLIMITED));
+                        random.nextInt(3) == 0 ? 2 + random.nextInt(3) : ModelQuota.UNLIMITED),
+                evicts);
     }
 
     QuotaLimits quota() {

@@ -7,6 +7,7 @@ final class RunStatistics {
     private long requestedChanges;
     private long acknowledged;
     private long logEntries;
+    private long outlined;
     private long checks;
     private long steps;
     private long traces;
@@ -16,16 +17,22 @@ final class RunStatistics {
         requestedChanges += outcome.requestedChanges();
         acknowledged += outcome.acknowledged();
         logEntries += outcome.logEntries();
+        outlined += outcome.outlined();
         checks += outcome.checks();
         steps += outcome.steps();
         traces = traces * 31 + outcome.trace();
+    }
+
+    long outlined() {
+        return outlined;
     }
 
     @Override
     public String toString() {
         double seconds = (System.nanoTime() - begin) / 1e9;
         return ("simulated %,d seeds without a violation in %.0f s, %.1f a second: %,d changes"
-                        + " requested, %,d acknowledged, %,d in logs, %,d observations compared with"
+                        + " requested, %,d acknowledged, %,d in logs, %,d commits on outlines,"
+                        + " %,d observations compared with"
                         + " the model, %,d steps; trace %016x")
                 .formatted(
                         seeds,
@@ -34,6 +41,7 @@ final class RunStatistics {
                         requestedChanges,
                         acknowledged,
                         logEntries,
+                        outlined,
                         checks,
                         steps,
                         traces);

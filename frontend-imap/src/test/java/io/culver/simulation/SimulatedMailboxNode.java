@@ -1,6 +1,7 @@
 package io.culver.simulation;
 
 import io.culver.mailbox.directory.Groups;
+import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.grpc.ChangesGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
@@ -51,6 +52,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -67,6 +69,8 @@ final class SimulatedMailboxNode implements AutoCloseable {
     private static final Duration NEVER_IDLE = Duration.ofDays(365);
 
     private static final DataSize HEAP = DataSize.ofMebibytes(64);
+
+    private static final Duration EVICTION_PAUSE = Duration.ofMillis(200);
 
     private final SimulatedProcess process;
     private final StoreLink link;
@@ -107,7 +111,7 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 settings.retention(),
                                 settings.bounds(),
                                 settings.quota()),
-                        HEAP);
+                        settings.evicts() ? new DataSize(1) : HEAP);
         watches = new Watches(owners, threads, new SimpleMeterRegistry());
         peers.onMove(watches::nodesChanged);
         announcements = Announcements.begin(owners, peers, threads);
@@ -195,6 +199,20 @@ final class SimulatedMailboxNode implements AutoCloseable {
                 scheduler.sleep(Duration.ofSeconds(1));
                 watches.tick();
                 announcements.tick();
+            }
+        });
+    }
+
+    /** Uses another account again and again, so that appends are often decided on an outline. */
+    void evictRegularly(Scheduler scheduler, BooleanSupplier isOver) {
+        process.spawn(() -> {
+            try {
+                while (!isOver.getAsBoolean()) {
+                    var _ = owners.owner(new AccountId(new UUID(0, 0)));
+                    scheduler.sleep(scheduler.randomTime(EVICTION_PAUSE));
+                }
+            } catch (MailException _) {
+                // The node is stopping.
             }
         });
     }

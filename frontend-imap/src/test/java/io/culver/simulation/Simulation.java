@@ -81,6 +81,7 @@ final class Simulation implements SimulationContext {
             int requestedChanges,
             long acknowledged,
             int logEntries,
+            int outlined,
             int checks,
             long steps,
             List<String> violations,
@@ -99,7 +100,7 @@ final class Simulation implements SimulationContext {
         clientProcess = scheduler.process("clients");
         auditorProcess = scheduler.process("auditor");
         network = new Network(scheduler, () -> faultRates);
-        settings = NodeSettings.random(random);
+        settings = NodeSettings.random(random, seed % 3 == 0);
         verifier = new Verifier(sharedStore::headSeq, settings.modelQuota());
     }
 
@@ -129,6 +130,7 @@ final class Simulation implements SimulationContext {
                 simulation.verifier.operations(),
                 simulation.verifier.acknowledged(),
                 simulation.sharedStore.archive().size(),
+                simulation.sharedStore.outlined(),
                 simulation.verifier.checked(),
                 simulation.scheduler.steps(),
                 violations,
@@ -190,6 +192,9 @@ final class Simulation implements SimulationContext {
         SimulatedMailboxNode node =
                 new SimulatedMailboxNode(scheduler, process, link, store, peers, settings);
         node.checkForChangesRegularly(scheduler, () -> isQuiet);
+        if (settings.evicts()) {
+            node.evictRegularly(scheduler, () -> isQuiet);
+        }
         network.add(new Network.Service(process, node.channel(), place));
         allNodes.add(node);
         scheduler.log(() -> "node %d starts".formatted(place));

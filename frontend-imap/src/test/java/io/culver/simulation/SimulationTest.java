@@ -2,6 +2,7 @@ package io.culver.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,7 @@ class SimulationTest {
             statistics.add(outcome);
         }
         System.out.println(statistics);
+        assertTrue(SEEDS < 20 || statistics.outlined() > 0, "no commit was decided on an outline");
     }
 
     private static String report(Simulation.Outcome outcome) {

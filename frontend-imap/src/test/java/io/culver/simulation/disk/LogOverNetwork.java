@@ -6,8 +6,10 @@ import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +38,24 @@ final class LogOverNetwork implements AccountLog {
             head.ifPresent(it -> disk.returned(account, it.seq()));
             return head;
         });
+    }
+
+    @Override
+    public Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return link.call(() -> {
+            Optional<OutlinedHead> read = disk.log().outlinedHead(account);
+            read.ifPresent(it -> disk.returned(account, it.head().seq()));
+            return read;
+        });
+    }
+
+    @Override
+    public void putOutline(AccountId account, Head at, Octets outline) {
+        if (link.happens(link.faultRates().appendLate())) {
+            link.later(() -> disk.log().putOutline(account, at, outline));
+        } else {
+            link.run(() -> disk.log().putOutline(account, at, outline));
+        }
     }
 
     /**

@@ -25,6 +25,7 @@ public final class SharedStore {
     private final Map<AccountId, Long> returnedHeads =
             new TreeMap<>((a, b) -> a.value().compareTo(b.value()));
     private LongConsumer onAppend = seq -> {};
+    private int outlined;
 
     public Store store() {
         return store;
@@ -43,6 +44,11 @@ public final class SharedStore {
         return archive;
     }
 
+    /** The number of commits that were decided on an outline. */
+    public int outlined() {
+        return outlined;
+    }
+
     public long headSeq() {
         return archive.size();
     }
@@ -56,6 +62,7 @@ public final class SharedStore {
                 seq = seq.next();
                 archive.add(new LogEntry(seq, commit.id(), entry));
             }
+            outlined += commit.outline().isPresent() ? 1 : 0;
             onAppend.accept(seq.value());
         }
         return outcome;

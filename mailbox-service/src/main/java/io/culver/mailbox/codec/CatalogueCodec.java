@@ -39,7 +39,7 @@ public final class CatalogueCodec {
                 : ChecksummedFrame.seal(catalogue.build(), id.bits());
     }
 
-    private static CheckpointProto.Catalogue.Mailbox encode(StoredMailbox stored) {
+    static CheckpointProto.Catalogue.Mailbox encode(StoredMailbox stored) {
         MailboxState mailbox = stored.mailbox();
         var message =
                 CheckpointProto.Catalogue.Mailbox.newBuilder()
@@ -87,7 +87,7 @@ public final class CatalogueCodec {
                 id.bits());
     }
 
-    private static StoredMailbox decode(CheckpointProto.Catalogue.Mailbox message) {
+    static StoredMailbox decode(CheckpointProto.Catalogue.Mailbox message) {
         MailboxState mailbox =
                 new MailboxState(
                         NumberCodec.mailboxId(message.getId()),

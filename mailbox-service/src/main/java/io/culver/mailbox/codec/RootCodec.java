@@ -28,6 +28,12 @@ public final class RootCodec {
 
     /** Encodes a root to be stored under this id. */
     public static Octets encode(CheckpointRoot root, ObjectId id) {
+        return root.annotations().isEmpty()
+                ? ChecksummedFrame.seal(message(root), id.bits())
+                : ChecksummedFrame.sealExtended(message(root), id.bits());
+    }
+
+    static CheckpointProto.Root message(CheckpointRoot root) {
         AccountState.Counters counters = root.counters();
         var message =
                 CheckpointProto.Root.newBuilder()
@@ -69,9 +75,7 @@ public final class RootCodec {
             message.setUsage(usage(root.usage()));
         }
         message.addAllAnnotations(AnnotationCodec.encode(root.annotations().values()));
-        return root.annotations().isEmpty()
-                ? ChecksummedFrame.seal(message.build(), id.bits())
-                : ChecksummedFrame.sealExtended(message.build(), id.bits());
+        return message.build();
     }
 
     private static CheckpointProto.Root.Usage usage(Map<QuotaResource, Long> usage) {
@@ -121,7 +125,7 @@ public final class RootCodec {
                 octets, CheckpointProto.Root.parser(), RootCodec::root, id.bits());
     }
 
-    private static CheckpointRoot root(CheckpointProto.Root message) {
+    static CheckpointRoot root(CheckpointProto.Root message) {
         List<MailboxName> subscriptions =
                 message.getSubscriptionsList().stream().map(NameCodec::mailboxName).toList();
         return new CheckpointRoot(

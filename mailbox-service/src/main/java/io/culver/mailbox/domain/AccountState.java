@@ -333,6 +333,37 @@ public final class AccountState {
                 window);
     }
 
+    /** See {@link Outline}. */
+    AccountState withoutMessages() {
+        HashPMap<MailboxId, MailboxState> emptied = mailboxes;
+        for (MailboxState it : mailboxes.values()) {
+            if (it.messages().count() > 0) {
+                emptied = emptied.plus(it.id(), it.with(Messages.NONE));
+            }
+        }
+        return new AccountState(
+                counters,
+                names,
+                emptied,
+                subscriptions,
+                usage,
+                quotaSettings,
+                annotations,
+                OpWindow.EMPTY);
+    }
+
+    AccountState with(Usage other) {
+        return new AccountState(
+                counters,
+                names,
+                mailboxes,
+                subscriptions,
+                other,
+                quotaSettings,
+                annotations,
+                window);
+    }
+
     AccountState with(Counters counted) {
         return new AccountState(
                 counted,

@@ -1,56 +1,49 @@
 package io.culver.mailbox.domain;
 
 import io.culver.model.MessageRows;
-import java.util.BitSet;
 import java.util.List;
-import java.util.function.Consumer;
 
-/** Copies selected rows of several segments into batches. */
+/** Copies selected rows of several segments into batches, one after the other. */
 public final class RowBatches {
+    private final List<SelectedRows> selected;
     private final int size;
-    private final Consumer<MessageRows> out;
     private long left;
-    private MessageRows.Builder batch;
 
-    private RowBatches(int size, long count, Consumer<MessageRows> out) {
+    /** Where the next batch begins: an index into {@link #selected}, and a row of that segment. */
+    private int position;
+
+    private int row;
+
+    /** Batches of this size; the last one is smaller. */
+    public RowBatches(List<SelectedRows> selected, int size) {
+        this.selected = selected;
         this.size = size;
-        this.out = out;
-        this.left = count;
-        this.batch = next();
+        this.left = selected.stream().mapToLong(it -> it.rows().cardinality()).sum();
+    }
+
+    public boolean hasNext() {
+        return left > 0;
     }
 
     /**
-     * Passes on the rows in batches of this size; the last one is smaller. There is at least one,
-     * which may be empty.
+     * The next batch; empty if no row is left. Copies ranges of adjacent rows: mostly, these are
+     * all.
      */
-    public static void of(List<SelectedRows> selected, int size, Consumer<MessageRows> out) {
-        long count = selected.stream().mapToLong(it -> it.rows().cardinality()).sum();
-        var batches = new RowBatches(size, count, out);
-        selected.forEach(batches::add);
-        if (count == 0) {
-            out.accept(batches.batch.build());
-        }
-    }
-
-    private MessageRows.Builder next() {
+    public MessageRows next() {
         int count = (int) Math.min(size, left);
         left -= count;
-        return new MessageRows.Builder(count);
-    }
-
-    /** Copies ranges of adjacent rows: mostly, these are all. */
-    private void add(SelectedRows selected) {
-        MessageRows all = selected.segment().rows();
-        BitSet rows = selected.rows();
-        int first = rows.nextSetBit(0);
-        while (first >= 0) {
-            int end = Math.min(rows.nextClearBit(first), first + batch.missing());
-            batch.add(all, first, end);
-            if (batch.missing() == 0) {
-                out.accept(batch.build());
-                batch = next();
+        var batch = new MessageRows.Builder(count);
+        while (batch.missing() > 0) {
+            SelectedRows from = selected.get(position);
+            int first = from.rows().nextSetBit(row);
+            if (first < 0) {
+                position++;
+                row = 0;
+            } else {
+                row = Math.min(from.rows().nextClearBit(first), first + batch.missing());
+                batch.add(from.segment().rows(), first, row);
             }
-            first = rows.nextSetBit(end);
         }
+        return batch.build();
     }
 }

@@ -23,6 +23,7 @@ public enum MailboxLimit {
     GROUPS(MailError.LIMIT, "The user is in too many groups"),
     WATCHED_ACCOUNTS(MailError.LIMIT, "Too many accounts in one Watch"),
 
+    ACCOUNT_HEAP(MailError.LIMIT, "The account is too large for the server's memory"),
     QUOTA(MailError.OVER_QUOTA, "The account is over its quota"),
     MAILBOXES(
             MailError.LIMIT, "Too many mailboxes; an account can have " + MailboxLimits.MAILBOXES),

@@ -432,11 +432,6 @@ public final class MailboxLimits {
     /** New messages of an account after which the search service is notified to index them. */
     public static final int INDEXED_TOGETHER = 100;
 
-    /**
-     * Accounts whose new messages are counted, a few MiB; those of further accounts are estimated.
-     */
-    public static final int UNANNOUNCED_ACCOUNTS = 100_000;
-
     // Copies of search indexes
 
     /** Files of one index, including those being uploaded: Lucene writes at most about 200. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** The bounds of accounts that take heap beyond their share, as they come and go. */
 public final class MemoryLimits {
-    /** Accounts that are loaded concurrently: each is weighed only when it is complete. */
+    /** Accounts that are loaded concurrently, as long as they fit into the share together. */
     public static final int LOADS_AT_ONCE = 32;
 
     /** How long a load waits for its turn before it is refused. */
@@ -18,6 +18,18 @@ public final class MemoryLimits {
 
     /** Evicted accounts that write a checkpoint. Further ones are dropped without one. */
     public static final int CHECKPOINTS_AT_EVICTION = 16;
+
+    /** Evicted accounts whose outline is being stored. Further ones are dropped without one. */
+    public static final int OUTLINES_AT_EVICTION = 128;
+
+    /**
+     * The largest stored outline: some 2,000 mailboxes, or a filter that remembers all the ids that
+     * it may. Each delivery reads it once and writes it twice.
+     */
+    public static final int OUTLINE_OCTETS = 128 * 1024;
+
+    /** Damaged accounts that a node remembers. It finds further ones again when they are used. */
+    public static final int DAMAGED_ACCOUNTS = 10_000;
 
     private MemoryLimits() {}
 }

@@ -82,8 +82,7 @@ public final class AccountOwner {
         heads = new CoalescedRead<>(timeline::head);
         Committer committer = new Committer(account, environment);
         GroupCommit groups =
-                new GroupCommit(
-                        account, environment, timeline, committer, checkpointer::afterCommit);
+                new GroupCommit(account, environment, timeline, committer, checkpointer);
         queue =
                 new CommitQueue(
                         environment.executor(), group -> groups.commit(withEmailIds(group)));
@@ -103,11 +102,12 @@ public final class AccountOwner {
     }
 
     private boolean hasNoEmailIds() {
-        return cached().nextEmail().equals(AccountState.EMPTY.nextEmail());
+        return cachedOutline().nextEmail().equals(AccountState.EMPTY.nextEmail());
     }
 
     private void followWeight() {
         timeline.known().ifPresent(weight::follow);
+        timeline.knownOutline().ifPresent(weight::weigh);
     }
 
     private List<PendingRequest> withEmailIds(List<PendingRequest> group) {
@@ -205,6 +205,21 @@ public final class AccountOwner {
      */
     public AccountState current() {
         return damaged.watch(account, () -> timeline.catchUp(heads.read()).state());
+    }
+
+    /** As {@link #current}, but maybe only the state of an {@link Outline}. */
+    public AccountState currentOutline() {
+        return outline(true).orElseGet(this::current);
+    }
+
+    /** As {@link #cached}, but its messages and remembered answers may be missing. */
+    public AccountState cachedOutline() {
+        return outline(false).orElseGet(this::cached);
+    }
+
+    private Optional<AccountState> outline(boolean isFresh) {
+        return damaged.watch(account, () -> timeline.outline(isFresh))
+                .map(it -> it.outline().state());
     }
 
     /** The account up to this head of its log, or later. */
@@ -460,16 +475,24 @@ public final class AccountOwner {
         checkpointer.checkpoint(MailboxLimits.TAIL_ENTRIES_AT_EVICTION);
     }
 
+    /** The task that stores the outline, unless the log has it. */
+    Optional<Runnable> outlineWrite() {
+        return timeline.withoutOutline()
+                .flatMap(it -> OutlinedAccount.of(it).write(environment.log(), account));
+    }
+
     /** Deletes contents past their retention. Returns whether there may have been any. */
     boolean sweep() {
         return checkpointer.sweep();
     }
 
     /**
-     * Refuses new requests, waits at most {@code patience} for the others, and writes a checkpoint.
+     * Refuses new requests, waits at most {@code patience} for the others, and writes a checkpoint
+     * and the outline.
      */
     void close(Duration patience) {
         queue.close(patience);
         checkpointer.checkpoint(1);
+        outlineWrite().ifPresent(Runnable::run);
     }
 }

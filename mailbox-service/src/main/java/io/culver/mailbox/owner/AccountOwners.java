@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
@@ -52,7 +53,12 @@ public final class AccountOwners implements AutoCloseable {
         this.environment = environment;
         this.heap = heap;
         damaged = new DamagedAccounts(environment.log(), environment.metrics());
-        owners = new ResidentAccounts(heap, environment.executor(), environment.metrics());
+        owners =
+                new ResidentAccounts(
+                        heap,
+                        MemoryLimits.LOAD_WAIT,
+                        environment.executor(),
+                        environment.metrics());
         environment.metrics().countWaiting(this::waiting);
         environment.metrics().countAccounts(() -> owners.all().size());
         environment.metrics().weighAccounts(this::octets, heap);

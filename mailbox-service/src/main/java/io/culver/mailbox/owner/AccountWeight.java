@@ -33,4 +33,9 @@ final class AccountWeight {
         octets = HeapEstimate.of(now);
         onChange.run();
     }
+
+    void weigh(OutlinedAccount now) {
+        octets = HeapEstimate.of(now);
+        onChange.run();
+    }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.LongConsumer;
 
 /** Reads checkpoints: first the root, then the objects of the state, several concurrently. */
 final class CheckpointReader {
@@ -51,10 +52,22 @@ final class CheckpointReader {
 
     /**
      * Reads the state. Fails with {@code CORRUPTION} also if the checkpoint was replaced and its
-     * objects have been deleted.
+     * objects have been deleted; with {@code LIMIT} if the heap is too small.
      */
     Read read(Checkpoint checkpoint) {
+        return read(checkpoint, _ -> {});
+    }
+
+    /**
+     * As {@link #read(Checkpoint)}.
+     *
+     * @param expect receives the heap that the messages need, before they are read
+     */
+    Read read(Checkpoint checkpoint, LongConsumer expect) {
         CheckpointRoot root = root(checkpoint);
+        long rows = root.bundles().stream().mapToLong(CheckpointRoot.Bundle::rows).sum();
+        environment.largest().require(account, rows);
+        expect.accept(HeapEstimate.ofMessages(rows));
         List<List<Segment>> bundles = bundles(root);
         Map<Object, Place> places = new HashMap<>();
         List<MailboxState> mailboxes = new ArrayList<>();

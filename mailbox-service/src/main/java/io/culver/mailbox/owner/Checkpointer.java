@@ -45,9 +45,14 @@ final class Checkpointer {
         installer.loadedFrom(checkpoint);
     }
 
-    /** Starts a checkpoint in the background if one is due. */
+    boolean isDue(LoadedAccount now) {
+        return schedule.isDue(now);
+    }
+
+    /** Starts a checkpoint in the background if the account is loaded and one is due. */
     void afterCommit() {
-        if (schedule.isDue(timeline.loaded()) && isRequested.compareAndSet(false, true)) {
+        if (timeline.known().filter(schedule::isDue).isPresent()
+                && isRequested.compareAndSet(false, true)) {
             try {
                 environment.executor().execute(this::checkpointAsRequested);
             } catch (RejectedExecutionException _) {

@@ -1,15 +1,19 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.frame.ChecksummedFrame;
+import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +36,7 @@ final class DamagedAccounts {
         TOO_NEW
     }
 
-    /** At most one small entry per account. */
+    /** At most {@link MemoryLimits#DAMAGED_ACCOUNTS} small entries. */
     private final Map<AccountId, State> accounts = new ConcurrentHashMap<>();
 
     private final AccountLog logs;
@@ -109,7 +113,23 @@ final class DamagedAccounts {
         freezeIfNoted(account);
     }
 
+    /**
+     * Forgets another account if there are too many; if possible, none that is yet to be frozen.
+     */
+    private void makeRoomFor(AccountId account) {
+        if (accounts.size() > MemoryLimits.DAMAGED_ACCOUNTS) {
+            Stream.concat(
+                            accounts.keySet().stream()
+                                    .filter(it -> accounts.get(it) != State.NOTED),
+                            accounts.keySet().stream())
+                    .filter(it -> !it.equals(account))
+                    .findFirst()
+                    .ifPresent(accounts::remove);
+        }
+    }
+
     private void report(AccountId account, String damage) {
+        makeRoomFor(account);
         metrics.damageFound();
         log.atError()
                 .addKeyValue("account", account)
@@ -138,11 +158,21 @@ final class DamagedAccounts {
      * the account correct. Absent if there is no such account or it was deleted.
      */
     Optional<Head> head(AccountId account) {
+        return head(account, logs::head, Function.identity());
+    }
+
+    /** As {@link #head(AccountId)}, with the outline. */
+    Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return head(account, logs::outlinedHead, OutlinedHead::head);
+    }
+
+    private <T> Optional<T> head(
+            AccountId account, Function<AccountId, Optional<T>> read, Function<T, Head> headOf) {
         boolean wasFrozen = accounts.get(account) == State.FROZEN; // read before the head
-        Optional<Head> head = logs.head(account).filter(it -> !it.isClosed());
+        Optional<T> head = read.apply(account).filter(it -> !headOf.apply(it).isClosed());
         if (head.isEmpty()) {
             accounts.remove(account); // deleted accounts are never repaired
-        } else if (head.filter(Head::isFrozen).isPresent()) {
+        } else if (headOf.apply(head.get()).isFrozen()) {
             if (accounts.put(account, State.FROZEN) == null) {
                 report(account, "found earlier or by another node");
             }

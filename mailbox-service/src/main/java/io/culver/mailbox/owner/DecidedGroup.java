@@ -17,7 +17,6 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
-import io.culver.model.QuotaLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -41,20 +40,22 @@ import java.util.Set;
 final class DecidedGroup {
     private final LoadedAccount base;
     private final Instant time;
-    private final QuotaLimits standardQuota;
+    private final AccountId account;
+    private final OwnerEnvironment environment;
     private final List<Runnable> answers = new ArrayList<>();
     private final List<Octets> entries = new ArrayList<>();
+    private final List<Entry> decoded = new ArrayList<>();
     private final Set<MailboxId> changedMailboxes = new HashSet<>();
     private AccountState state;
     private RecentChanges history;
     private EntryHash hash;
     private int octets;
 
-    private DecidedGroup(
-            AccountId account, LoadedAccount base, Instant time, QuotaLimits standardQuota) {
+    private DecidedGroup(AccountId account, LoadedAccount base, OwnerEnvironment environment) {
+        this.account = account;
         this.base = base;
-        this.time = time;
-        this.standardQuota = standardQuota;
+        this.time = environment.clock().instant();
+        this.environment = environment;
         this.state = base.state();
         this.history = base.history();
         this.hash = base.head().predecessor(account);
@@ -65,9 +66,8 @@ final class DecidedGroup {
             AccountId account,
             LoadedAccount base,
             List<PendingRequest> requests,
-            Instant time,
-            QuotaLimits standardQuota) {
-        DecidedGroup group = new DecidedGroup(account, base, time, standardQuota);
+            OwnerEnvironment environment) {
+        DecidedGroup group = new DecidedGroup(account, base, environment);
         for (PendingRequest it : requests) {
             if (!group.decide(it)) {
                 break;
@@ -85,7 +85,7 @@ final class DecidedGroup {
                 time,
                 pending.actor(),
                 pending.request(),
-                standardQuota)) {
+                environment.standardQuota())) {
             case Decision.Write(var change) -> {
                 return write(change, pending);
             }
@@ -96,6 +96,12 @@ final class DecidedGroup {
     }
 
     private boolean write(Change change, PendingRequest pending) {
+        try {
+            environment.largest().require(account, state, change);
+        } catch (MailException refusal) {
+            answers.add(() -> pending.fail(refusal));
+            return true;
+        }
         Entry entry =
                 new Entry(pending.attempt().op(), pending.request(), time, pending.actor(), change);
         Octets stored = EntryCodec.encode(entry, hash);
@@ -117,6 +123,7 @@ final class DecidedGroup {
         hash = EntryHash.of(stored);
         octets += stored.size();
         entries.add(stored);
+        decoded.add(entry);
         changedMailboxes.addAll(change.mailboxes());
         answers.add(() -> pending.answer(change.answer(seq)));
         return true;
@@ -160,6 +167,15 @@ final class DecidedGroup {
      */
     LoadedAccount after(LoadedAccount before, Commit commit) {
         return before.followedBy(state, history, commit, octets);
+    }
+
+    /** The whole account after a commit that was decided on its outline. */
+    LoadedAccount appliedTo(LoadedAccount before, Commit commit) {
+        AccountState after = before.state();
+        for (Entry it : decoded) {
+            after = after.apply(it, after.seq().next());
+        }
+        return before.advance(after, history.changesAfter(base.seq()), commit.id(), commit.hash());
     }
 
     /** Answers all decided requests. To be called once the answers are certain to be valid. */

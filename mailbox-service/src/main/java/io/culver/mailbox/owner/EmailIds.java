@@ -22,7 +22,7 @@ import java.util.function.Function;
  */
 final class EmailIds {
     /** The size of the first block: most owners of an account store a single message. */
-    static final int FIRST_BLOCK = 2;
+    static final int FIRST_BLOCK = 1;
 
     /**
      * Blocks that are used up sooner grow beyond the usual size, as during an import: each
@@ -115,7 +115,7 @@ final class EmailIds {
             return Optional.empty();
         }
         try {
-            boolean isLow = end > 0 && end - next < Math.max(1, size / 4);
+            boolean isLow = end > 0 && size > FIRST_BLOCK && end - next < Math.max(1, size / 4);
             if (!isLow || reserved.isPresent()) {
                 return Optional.empty();
             }

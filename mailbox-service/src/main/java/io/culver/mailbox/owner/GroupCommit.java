@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.AppendOutcome;
@@ -12,6 +13,7 @@ import io.culver.proto.log.LogFacts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -27,19 +29,19 @@ final class GroupCommit {
     private final OwnerEnvironment environment;
     private final Timeline timeline;
     private final Committer committer;
-    private final Runnable afterCommit;
+    private final Checkpointer checkpointer;
 
     GroupCommit(
             AccountId account,
             OwnerEnvironment environment,
             Timeline timeline,
             Committer committer,
-            Runnable afterCommit) {
+            Checkpointer checkpointer) {
         this.account = account;
         this.environment = environment;
         this.timeline = timeline;
         this.committer = committer;
-        this.afterCommit = afterCommit;
+        this.checkpointer = checkpointer;
     }
 
     /**
@@ -93,21 +95,16 @@ final class GroupCommit {
             if (group.isEmpty()) {
                 return List.of();
             }
-            LoadedAccount base = isFresh ? timeline.catchUp(timeline.head()) : timeline.loaded();
-            DecidedGroup decided =
-                    DecidedGroup.of(
-                            account,
-                            base,
-                            group,
-                            environment.clock().instant(),
-                            environment.standardQuota());
+            Optional<OutlinedAccount> outline = outlineFor(group, isFresh);
+            LoadedAccount base = outline.isPresent() ? outline.get().base() : whole(isFresh);
+            DecidedGroup decided = DecidedGroup.of(account, base, group, environment);
             List<PendingRequest> rest = List.copyOf(group.subList(decided.decided(), group.size()));
             if (decided.changesNothing()) {
                 if (isFresh || timeline.head().seq().equals(base.seq())) {
                     decided.answerAll();
                     return rest;
                 }
-            } else if (append(decided, group.subList(0, decided.decided()))) {
+            } else if (append(decided, group.subList(0, decided.decided()), outline)) {
                 return rest;
             } else {
                 environment.metrics().lostRace();
@@ -119,9 +116,33 @@ final class GroupCommit {
         return List.of();
     }
 
+    /** Absent if the whole account is needed: also for a checkpoint, which bounds the log. */
+    private Optional<OutlinedAccount> outlineFor(List<PendingRequest> group, boolean isFresh) {
+        if (!group.stream()
+                .allMatch(it -> Outline.mayDecide(it.attempt(), it.actor(), it.request()))) {
+            return Optional.empty();
+        }
+        return timeline.outline(isFresh)
+                .filter(it -> it.decides(group) && !checkpointer.isDue(it.base()));
+    }
+
+    private LoadedAccount whole(boolean isFresh) {
+        return isFresh ? timeline.catchUp(timeline.head()) : timeline.loaded();
+    }
+
     /** Returns false if another commit was first, and the requests must be decided again. */
-    private boolean append(DecidedGroup decided, List<PendingRequest> requests) {
-        Commit commit = decided.commit(new CommitId(environment.newId()));
+    private boolean append(
+            DecidedGroup decided,
+            List<PendingRequest> requests,
+            Optional<OutlinedAccount> outline) {
+        Commit plain = decided.commit(new CommitId(environment.newId()));
+        Optional<OutlinedAccount> after = outline.map(it -> it.after(decided, plain));
+        Commit commit =
+                new Commit(
+                        plain.id(),
+                        plain.entries(),
+                        plain.hash(),
+                        after.flatMap(it -> it.encode(account)));
         environment.metrics().grouped(commit.entries().size());
         AppendOutcome outcome =
                 environment
@@ -130,9 +151,11 @@ final class GroupCommit {
                                 requests, () -> committer.append(decided.base().head(), commit));
         return switch (outcome) {
             case AppendOutcome.Appended _ -> {
-                timeline.committed(decided, commit);
+                after.ifPresentOrElse(
+                        it -> timeline.committed(decided, commit, it),
+                        () -> timeline.committed(decided, commit));
                 decided.answerAll();
-                afterCommit.run();
+                checkpointer.afterCommit();
                 yield true;
             }
             case AppendOutcome.Lost _ -> false;

@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.Segment;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
@@ -30,7 +31,20 @@ final class HeapEstimate {
     /** The other objects take up to this many times its stored size: those of new messages. */
     private static final long CHANGE_FACTOR = 7;
 
+    private static final long OP_DIGEST = 24;
+
     private HeapEstimate() {}
+
+    static long of(OutlinedAccount outlined) {
+        Outline outline = outlined.outline();
+        return of(outlined.base())
+                - MESSAGE * outline.state().messageCount()
+                + OP_DIGEST * outline.ops().digests().size();
+    }
+
+    static long ofMessages(long count) {
+        return MESSAGE * count;
+    }
 
     /** Reads all mailboxes and the flags of their segments, but no messages. */
     static long of(LoadedAccount loaded) {

@@ -5,6 +5,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
+import io.culver.model.HeapShare;
 import io.culver.model.QuotaLimits;
 import java.time.Clock;
 import java.time.Duration;
@@ -33,7 +34,38 @@ public record OwnerEnvironment(
         OwnerMetrics metrics,
         Duration standardRetention,
         LogBounds bounds,
-        QuotaLimits standardQuota) {
+        QuotaLimits standardQuota,
+        LargestAccount largest) {
+    /** With accounts as large as the heap of this process allows. */
+    public OwnerEnvironment(
+            AccountLog log,
+            SnapshotStore snapshots,
+            RetentionSettings retentions,
+            ContentDeleter contents,
+            Clock clock,
+            RandomGenerator random,
+            Pause pause,
+            Executor executor,
+            OwnerMetrics metrics,
+            Duration standardRetention,
+            LogBounds bounds,
+            QuotaLimits standardQuota) {
+        this(
+                log,
+                snapshots,
+                retentions,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                standardQuota,
+                new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics));
+    }
+
     UUID newId() {
         return new UUID(random.nextLong(), random.nextLong());
     }

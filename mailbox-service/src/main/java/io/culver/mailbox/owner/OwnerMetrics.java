@@ -26,6 +26,8 @@ public final class OwnerMetrics {
     private final Counter headReads;
     private final DistributionSummary checkpoints;
     private final Timer loads;
+    private final Counter outlines;
+    private final Counter tooLarge;
     private final Counter evictions;
     private final Counter refusedLoads;
     private final Counter damages;
@@ -66,6 +68,8 @@ public final class OwnerMetrics {
                 Timer.builder("culver_owner_load_seconds")
                         .description("Loading an account from its checkpoint and its log")
                         .register(meters);
+        outlines = meters.counter("culver_owner_outline_reads_total");
+        tooLarge = meters.counter("culver_owner_too_large_total");
         evictions = evictionCounter(meters);
         refusedLoads = refusedLoadCounter(meters);
         damages =
@@ -130,6 +134,14 @@ public final class OwnerMetrics {
                 .description("Estimated heap size of the accounts in memory")
                 .baseUnit("bytes")
                 .register(meters);
+    }
+
+    void outlineRead() {
+        outlines.increment();
+    }
+
+    void tooLarge() {
+        tooLarge.increment();
     }
 
     void evicted() {

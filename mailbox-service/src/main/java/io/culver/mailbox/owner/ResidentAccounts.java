@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -16,9 +17,12 @@ import java.util.SequencedMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,12 +35,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResidentAccounts {
     private final long share;
+    private final Duration patience;
     private final Executor threads;
     private final OwnerMetrics metrics;
     private final Semaphore checkpoints = new Semaphore(MemoryLimits.CHECKPOINTS_AT_EVICTION);
+    private final Semaphore outlines = new Semaphore(MemoryLimits.OUTLINES_AT_EVICTION);
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition mayLoad = lock.newCondition();
     private final Condition mayLoadInBackground = lock.newCondition();
+    private final Condition mayRead = lock.newCondition();
 
     /** The least recently used first. */
     private final SequencedMap<AccountId, Resident> residents = new LinkedHashMap<>();
@@ -52,6 +59,9 @@ final class ResidentAccounts {
 
     private int loading;
 
+    /** The heap that running loads expect to need. */
+    private long expected;
+
     /** An owner, and the octets with which it counts against the share. */
     private static final class Resident {
         private final AccountOwner owner;
@@ -62,7 +72,11 @@ final class ResidentAccounts {
         }
     }
 
-    ResidentAccounts(DataSize share, Executor threads, OwnerMetrics metrics) {
+    /**
+     * @param patience how long a load waits for its turn
+     */
+    ResidentAccounts(DataSize share, Duration patience, Executor threads, OwnerMetrics metrics) {
+        this.patience = patience;
         this.share = share.octets();
         this.threads = threads;
         this.metrics = metrics;
@@ -107,7 +121,7 @@ final class ResidentAccounts {
             Resident resident = residents.get(owner.account());
             if (resident != null && resident.owner.equals(owner)) {
                 residents.putLast(owner.account(), resident);
-                chargeByWeight(resident);
+                chargeByWeight(resident, owner.weight());
                 wakeNextLoad();
             }
         });
@@ -118,8 +132,7 @@ final class ResidentAccounts {
      * One account that exceeds the share alone is charged half of it: otherwise it would be loaded
      * again after each use of any other account.
      */
-    private void chargeByWeight(Resident resident) {
-        long weight = resident.owner.weight();
+    private void chargeByWeight(Resident resident, long weight) {
         if (weight > share) {
             if (oversized != null) {
                 charge(oversized, oversized.owner.weight());
@@ -167,61 +180,113 @@ final class ResidentAccounts {
         return evicted;
     }
 
-    /** The checkpoint only makes the next load quicker, so a slow store must not collect them. */
+    /** Checkpoint and outline only save time later, so a slow store must not collect them. */
     private void evicted(AccountOwner owner) {
         metrics.evicted();
         if (owner.needsCheckpointAtEviction() && checkpoints.tryAcquire()) {
-            try {
-                threads.execute(() -> checkpoint(owner));
-            } catch (RejectedExecutionException _) {
-                checkpoints.release(); // the node is stopping
-            }
+            start(
+                    checkpoints,
+                    () -> {
+                        owner.checkpointAtEviction();
+                        owner.outlineWrite().ifPresent(Runnable::run);
+                    });
+        } else {
+            owner.outlineWrite()
+                    .filter(_ -> outlines.tryAcquire())
+                    .ifPresent(it -> start(outlines, it));
         }
     }
 
-    private void checkpoint(AccountOwner owner) {
+    /** Runs a task that has a permit, and releases that afterwards. */
+    private void start(Semaphore permits, Runnable task) {
         try {
-            owner.checkpointAtEviction();
-        } finally {
-            checkpoints.release();
+            threads.execute(() -> {
+                try {
+                    task.run();
+                } finally {
+                    permits.release();
+                }
+            });
+        } catch (RejectedExecutionException _) {
+            permits.release(); // the node is stopping
         }
     }
 
-    /** Runs a load in its turn. Fails with {@code UNAVAILABLE} if that does not come in time. */
-    LoadedAccount load(Supplier<LoadedAccount> load) {
-        locked(this::awaitTurn);
+    /**
+     * Runs a load in its turn. Fails with {@code UNAVAILABLE} if that does not come in time.
+     *
+     * @param load reports the heap that it needs before it takes it. That evicts other accounts,
+     *     and waits while running loads fill the share. A large one waits only until they take a
+     *     quarter of it: small ones must not starve it.
+     */
+    <T> T load(AccountId account, Function<LongConsumer, T> load) {
+        locked(() -> {
+            deferIfInBackground();
+            await(mayLoad, this::hasTurn);
+            loading++;
+            wakeNextLoad();
+        });
+        var own = new AtomicLong();
         try {
-            return metrics.timeLoad(load);
+            return metrics.timeLoad(() -> load.apply(octets -> expect(account, own, octets)));
         } finally {
             locked(() -> {
                 loading--;
+                release(account, own);
                 wakeNextLoad();
             });
         }
     }
 
     /** Background work lets commands go first for a while, and then queues among them. */
-    private void awaitTurn() {
+    private void deferIfInBackground() {
         try {
             long deferred = Step.isBackground() ? WorkLimits.BACKGROUND_DELAY.toNanos() : 0;
             while (deferred > 0 && (!hasTurn() || lock.hasWaiters(mayLoad))) {
                 deferred = mayLoadInBackground.awaitNanos(deferred);
             }
-            long nanos = MemoryLimits.LOAD_WAIT.toNanos();
-            while (!hasTurn()) {
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new MailException(MailError.UNAVAILABLE, "Interrupted");
+        }
+    }
+
+    private void expect(AccountId account, AtomicLong own, long octets) {
+        locked(() -> {
+            release(account, own);
+            await(mayRead, () -> octets == 0 || expected <= Math.max(share - octets, share / 4));
+            own.set(octets);
+            expected += octets;
+            Optional.ofNullable(residents.get(account))
+                    .ifPresent(it -> chargeByWeight(it, Math.max(octets, it.owner.weight())));
+        });
+        makeRoom();
+    }
+
+    private void release(AccountId account, AtomicLong own) {
+        if (own.get() > 0) {
+            expected -= own.getAndSet(0);
+            Optional.ofNullable(residents.get(account))
+                    .ifPresent(it -> chargeByWeight(it, it.owner.weight()));
+            mayRead.signalAll();
+        }
+    }
+
+    private void await(Condition changed, BooleanSupplier isReady) {
+        try {
+            long nanos = patience.toNanos();
+            while (!isReady.getAsBoolean()) {
                 if (nanos <= 0) {
                     metrics.loadRefused();
                     throw new MailException(
                             MailError.UNAVAILABLE, "Too many accounts are being loaded");
                 }
-                nanos = mayLoad.awaitNanos(nanos);
+                nanos = changed.awaitNanos(nanos);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.UNAVAILABLE, "Interrupted");
         }
-        loading++;
-        wakeNextLoad();
     }
 
     private boolean hasTurn() {

@@ -74,9 +74,20 @@ final class Sweeper {
         }
     }
 
-    /** Whether there may be contents to delete. */
+    /**
+     * Whether there may be contents to delete, or old changes need a checkpoint to be swept later:
+     * an account that only gets mail may have none for months.
+     */
     boolean isDue(Head head, InstalledCheckpoint stored) {
-        return end(head, stored).isAfter(stored.retained().swept());
+        return end(head, stored).isAfter(stored.retained().swept()) || hasOldTail(head, stored);
+    }
+
+    private boolean hasOldTail(Head head, InstalledCheckpoint stored) {
+        Instant oldest = retention.oldestKept(environment.clock().instant());
+        ModSeq checkpoint = stored.checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
+        return head.seq().isAfter(checkpoint)
+                && stored.time().filter(it -> it.isAfter(oldest)).isEmpty()
+                && !timeAfter(checkpoint).isAfter(oldest);
     }
 
     private boolean sweep(Head head, ModSeq swept, ModSeq end) {
@@ -105,7 +116,11 @@ final class Sweeper {
     }
 
     private Instant lastChange(Head head) {
-        ModSeq before = new ModSeq(head.seq().value() - 1);
+        return timeAfter(new ModSeq(head.seq().value() - 1));
+    }
+
+    /** The time of the entry after this one. */
+    private Instant timeAfter(ModSeq before) {
         List<LogEntry> last = environment.log().entries(account, before, 1);
         if (last.isEmpty()) {
             throw LogReader.broken("The log ends before its head");

@@ -1,11 +1,13 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.RecentChanges;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -19,8 +21,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +37,10 @@ import org.jspecify.annotations.Nullable;
  *   <li>The loaded state results from all entries of the log up to its sequence number, each
  *       checked against the hash chain.
  *   <li>The sequence number never decreases. {@link #publish} checks it.
- *   <li>The listener is notified of each increase once, in order.
+ *   <li>The listener is notified of each increase, in order; once, except that an outline and a
+ *       load may report the same entry.
+ *   <li>Until the account is loaded, its outline may stand in. It is read before the head from
+ *       which the account is loaded, so a load never goes back behind it.
  * </ul>
  */
 final class Timeline {
@@ -46,8 +53,14 @@ final class Timeline {
     private final Consumer<InstalledCheckpoint> onLoad;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** Null until the account is first used. Written under the lock only. */
+    /** Null until the messages are first needed. Written under the lock only. */
     private volatile @Nullable LoadedAccount loaded;
+
+    /** Null once the account is loaded. Written under the lock only. */
+    private volatile @Nullable OutlinedAccount outlined;
+
+    /** The last entry that this node committed without storing an outline. */
+    private volatile ModSeq lastWithoutOutline = ModSeq.ZERO;
 
     /**
      * The history that was last read from the log, with what followed. While mail is imported, each
@@ -96,6 +109,63 @@ final class Timeline {
             LoadedAccount meanwhile = loaded;
             return meanwhile != null ? meanwhile : load();
         });
+    }
+
+    /** The outline, if it stands in for the account. Never reads the store. */
+    Optional<OutlinedAccount> knownOutline() {
+        return Optional.ofNullable(outlined);
+    }
+
+    /**
+     * The account's outline. Absent if the account is loaded, which this does if the store has no
+     * outline to use.
+     *
+     * @param isFresh whether it must have all changes that were acknowledged before the call
+     */
+    Optional<OutlinedAccount> outline(boolean isFresh) {
+        if (loaded != null) {
+            return Optional.empty();
+        }
+        return locked(() -> {
+            if (loaded == null && (isFresh || outlined == null)) {
+                readOutline();
+            }
+            return knownOutline();
+        });
+    }
+
+    private void readOutline() {
+        environment.metrics().headRead();
+        OutlinedHead read = damaged.outlinedHead(account).orElseThrow(Timeline::noSuchAccount);
+        OutlinedAccount before = outlined;
+        if (before != null) {
+            LogReader.requireNoFork(before.head(), read.head());
+        }
+        Optional<OutlinedAccount> found = OutlinedAccount.of(account, read);
+        if (found.isEmpty()) {
+            residents.load(account, expect -> loadFromLatest(read.head(), expect));
+            return;
+        }
+        environment.metrics().outlineRead();
+        Set<MailboxId> all =
+                found.get().outline().state().mailboxes().stream()
+                        .map(MailboxState::id)
+                        .collect(Collectors.toSet());
+        publish(found.get(), all);
+    }
+
+    private void publish(OutlinedAccount next, Set<MailboxId> changed) {
+        OutlinedAccount before = outlined;
+        outlined = next;
+        if (before == null || next.head().seq().isAfter(before.head().seq())) {
+            listener.changed(next.head().seq(), changed);
+        }
+    }
+
+    /** The loaded account, if this node made its last change and stored no outline with it. */
+    Optional<LoadedAccount> withoutOutline() {
+        return known().filter(
+                        it -> it.seq().isAfter(ModSeq.ZERO) && it.seq().equals(lastWithoutOutline));
     }
 
     /** The account up to this head or later. */
@@ -149,6 +219,7 @@ final class Timeline {
         AccountState state = from.state();
         List<RecentChanges.Committed> changes = new ArrayList<>();
         for (LogReader.Step it : steps) {
+            environment.largest().require(account, state, it.entry().change());
             state = it.applyTo(state);
             changes.add(it.committed());
             changed.addAll(it.entry().change().mailboxes());
@@ -163,7 +234,27 @@ final class Timeline {
             if (now.seq().equals(group.base().seq())) {
                 publish(group.after(now, commit), group.changedMailboxes());
             }
+            lastWithoutOutline = group.base().head().after(commit).seq();
             return now;
+        });
+    }
+
+    /**
+     * Applies a commit that was decided on the outline. The account may have been loaded meanwhile.
+     */
+    void committed(DecidedGroup group, Commit commit, OutlinedAccount after) {
+        locked(() -> {
+            LoadedAccount now = loaded;
+            if (now == null) {
+                if (knownOutline()
+                        .filter(it -> it.head().seq().isAfter(after.head().seq()))
+                        .isEmpty()) {
+                    publish(after, group.changedMailboxes());
+                }
+            } else if (now.head().endsAtSameEntryAs(group.base().head())) {
+                publish(group.appliedTo(now, commit), group.changedMailboxes());
+            }
+            return after;
         });
     }
 
@@ -179,6 +270,7 @@ final class Timeline {
                     "account went back from " + before.seq() + " to " + next.seq());
         }
         loaded = next;
+        outlined = null;
         if (before == null || next.seq().isAfter(before.seq())) {
             listener.changed(next.seq(), changed);
         }
@@ -186,14 +278,14 @@ final class Timeline {
 
     /** Loads the account from its checkpoint and the log after it. */
     private LoadedAccount load() {
-        return residents.load(this::loadFromLatest);
+        return residents.load(account, expect -> loadFromLatest(head(), expect));
     }
 
-    private LoadedAccount loadFromLatest() {
-        Head head = head();
+    private LoadedAccount loadFromLatest(Head latest, LongConsumer expect) {
+        Head head = latest;
         for (int attempt = 1; ; attempt++) {
             try {
-                return load(head);
+                return load(head, expect);
             } catch (MailException failure) {
                 Head now = head();
                 boolean wasReplaced = !now.checkpoint().equals(head.checkpoint());
@@ -208,10 +300,10 @@ final class Timeline {
         }
     }
 
-    private LoadedAccount load(Head head) {
+    private LoadedAccount load(Head head, LongConsumer expect) {
         CheckpointReader.Read read =
                 head.checkpoint()
-                        .map(new CheckpointReader(account, environment)::read)
+                        .map(it -> new CheckpointReader(account, environment).read(it, expect))
                         .orElse(CheckpointReader.Read.NOTHING);
         AccountState state = read.state();
         Head at =
@@ -235,8 +327,11 @@ final class Timeline {
     /** Reads the head of the log. Fails with {@code NO_SUCH_ACCOUNT} if there is no log. */
     Head head() {
         environment.metrics().headRead();
-        return damaged.head(account)
-                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        return damaged.head(account).orElseThrow(Timeline::noSuchAccount);
+    }
+
+    private static MailException noSuchAccount() {
+        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
     }
 
     /**

@@ -2,13 +2,15 @@ package io.culver.mailbox.store;
 
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * The log of each account. An entry's sequence number is the mod-sequence of everything that it
- * changes; the numbers ascend by one from 1. All methods but {@link #create}, {@link #head} and
- * {@link #delete} fail with {@code NO_SUCH_ACCOUNT} if the log does not exist.
+ * changes; the numbers ascend by one from 1. All methods but {@link #create}, {@link #head}, {@link
+ * #outlinedHead}, {@link #putOutline} and {@link #delete} fail with {@code NO_SUCH_ACCOUNT} if the
+ * log does not exist.
  */
 public interface AccountLog {
     /** Creates an account's log; does nothing if it exists. */
@@ -28,6 +30,15 @@ public interface AccountLog {
      * does not exist.
      */
     Optional<Head> head(AccountId account);
+
+    /** As {@link #head}, with the outline that was stored last, in one read. */
+    Optional<OutlinedHead> outlinedHead(AccountId account);
+
+    /**
+     * Stores an outline of the account if the log is open and ends at the entry that {@code at}
+     * names. It may get lost, which only makes the next delivery slower.
+     */
+    void putOutline(AccountId account, Head at, Octets outline);
 
     /**
      * Up to {@code limit} entries after {@code since}, oldest first and without a gap; fewer only

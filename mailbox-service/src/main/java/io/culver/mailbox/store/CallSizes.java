@@ -1,6 +1,7 @@
 package io.culver.mailbox.store;
 
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.model.Octets;
 import java.util.Collection;
 
@@ -11,6 +12,11 @@ public final class CallSizes {
     public static void check(Commit commit) {
         commit.entries()
                 .forEach(entry -> atMost(MailboxLimits.COMMIT_OCTETS, entry.size(), "entry"));
+        commit.outline().ifPresent(CallSizes::checkOutline);
+    }
+
+    public static void checkOutline(Octets outline) {
+        atMost(MemoryLimits.OUTLINE_OCTETS, outline.size(), "outline");
     }
 
     public static void checkObject(Octets object) {

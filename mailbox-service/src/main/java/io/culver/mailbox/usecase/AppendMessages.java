@@ -74,8 +74,8 @@ public final class AppendMessages {
             AccountId account, Attempt attempt, String detail, MailboxName otherwise) {
         AccountOwner owner = owners.owner(account);
         MailboxName mailbox =
-                DetailMailbox.find(owner.cached(), detail)
-                        .or(() -> DetailMailbox.find(owner.current(), detail))
+                DetailMailbox.find(owner.cachedOutline(), detail)
+                        .or(() -> DetailMailbox.find(owner.currentOutline(), detail))
                         .orElse(otherwise);
         return begin(account, attempt, mailbox);
     }
@@ -85,7 +85,7 @@ public final class AppendMessages {
      * A script that was changed at another node may be missing for a moment.
      */
     public Optional<FilteredAccount> filter(AccountId account, String detail) {
-        return ActiveFilter.of(owners.owner(account).cached(), detail, clock.instant());
+        return ActiveFilter.of(owners.owner(account).cachedOutline(), detail, clock.instant());
     }
 
     /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */
@@ -132,9 +132,9 @@ public final class AppendMessages {
             AccountUse use, Attempt attempt, MailboxName mailbox, Upload.RequestFactory request) {
         AccountOwner owner = owners.owner(use.account());
         try {
-            new Permissions(owner.cached(), use.actor()).requireTarget(mailbox);
+            new Permissions(owner.cachedOutline(), use.actor()).requireTarget(mailbox);
         } catch (MailException _) {
-            new Permissions(owner.current(), use.actor()).requireTarget(mailbox);
+            new Permissions(owner.currentOutline(), use.actor()).requireTarget(mailbox);
         }
         return new Upload(services, use, attempt, request);
     }

@@ -103,7 +103,7 @@ public final class RestoreMail {
             restored.add(new Restored(name, messages.size()));
         }
         long messages = restored.stream().mapToLong(Restored::messages).sum();
-        notifier.added(account, messages, owner.cached().seq());
+        notifier.restored(account, messages, owner.cached().seq());
         return restored;
     }
 
@@ -138,7 +138,7 @@ public final class RestoreMail {
             MessageRestorer restorer = new MessageRestorer(owner, since, random);
             restorer.requireRoom(Map.of(into, messages));
             restorer.restore(into, messages);
-            notifier.added(account, messages.size(), owner.cached().seq());
+            notifier.restored(account, messages.size(), owner.cached().seq());
         }
         return new Restored(into, messages.size());
     }

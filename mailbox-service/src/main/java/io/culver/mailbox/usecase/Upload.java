@@ -172,7 +172,8 @@ public final class Upload {
         Request change = request.of(messages, contentsDigest);
         mayBeCommitted = true;
         AppendResult appended = execute(change);
-        services.notifier.added(account, messages.size(), appended.modSeq());
+        services.notifier.added(
+                account, messages.stream().map(NewMessage::email).toList(), appended.modSeq());
         return appended;
     }
 

@@ -41,7 +41,10 @@ class RowBatchesTest {
         }
 
         List<MessageRows> batches = new ArrayList<>();
-        RowBatches.of(selected, BATCH, batches::add);
+        var all = new RowBatches(selected, BATCH);
+        do {
+            batches.add(all.next());
+        } while (all.hasNext());
 
         List<MessageRow> expected = selected.stream().flatMap(SelectedRows::stream).toList();
         assertEquals(expected, batches.stream().flatMap(List::stream).toList());

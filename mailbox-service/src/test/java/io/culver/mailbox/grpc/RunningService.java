@@ -85,6 +85,11 @@ final class RunningService implements AutoCloseable {
      * @param store closed by the caller
      */
     RunningService(Path folder, Store store) throws IOException {
+        this(folder, store, ByteString.EMPTY);
+    }
+
+    /** Starts the service for an account that the store has; adds one if the id is empty. */
+    RunningService(Path folder, Store store, ByteString existing) throws IOException {
         this.store = store;
         this.search = new SubjectSearch(store);
         var random = new SecureRandom();
@@ -120,7 +125,7 @@ final class RunningService implements AutoCloseable {
                         .start();
         channel = InProcessChannelBuilder.forName(name).build();
         administrationChannel = InProcessChannelBuilder.forName(name + "-administration").build();
-        account = addFirstAccount();
+        account = existing.isEmpty() ? addFirstAccount() : existing;
     }
 
     /**

@@ -325,6 +325,7 @@ class CheckpointTest {
             for (int i = 0; i < 6; i++) {
                 clock.advance(Duration.ofDays(3));
                 AccountOwners faster = rig.node();
+                var _ = faster.owner(OwnerRig.ACCOUNT).cached();
                 rig.append(faster.owner(OwnerRig.ACCOUNT), "a", 1);
                 faster.close();
             }

@@ -44,7 +44,7 @@ class EmailIdsTest {
             take(1);
             clock.advance(EmailIds.BLOCK_TIME);
         }
-        assertEquals(List.of(2, 4, 8, 16, 32, 64, 128, BLOCK, BLOCK), reservations);
+        assertEquals(List.of(1, 2, 4, 8, 16, 32, 64, 128, BLOCK, BLOCK), reservations);
     }
 
     @Test
@@ -56,13 +56,13 @@ class EmailIdsTest {
     }
 
     @Test
-    void deliveriesThatEachLoadTheAccountLeaveSmallGaps() {
+    void deliveriesThatEachLoadTheAccountLeaveNoGaps() {
         var rig = new OwnerRig(1);
         rig.create(rig.owner(), "a");
         for (int i = 0; i <= 100; i++) {
             rig.append(rig.owner(), "a", 1);
         }
-        assertEquals(new EmailId(1 + BLOCK + 2 * 100), rig.owner().current().nextEmail());
+        assertEquals(new EmailId(1 + BLOCK + 100), rig.owner().current().nextEmail());
     }
 
     private void take(int count) {

@@ -33,12 +33,13 @@ class EvictionTest {
     private final OwnerRig rig = new OwnerRig(1);
 
     @Test
-    void dropsAccountsThatWereLoadedForOneDelivery() {
+    void dropsAccountsThatWereLoadedForOneCommand() {
         List<AccountId> accounts = storedAccounts(ACCOUNTS);
         AccountOwners node = rig.node(HEAP);
         List<WeakReference<AccountOwner>> owners = new ArrayList<>();
         for (AccountId account : accounts) {
             AccountOwner owner = node.owner(account);
+            var _ = owner.cached();
             rig.append(owner, "a", 1);
             owners.add(new WeakReference<>(owner));
         }
@@ -68,6 +69,7 @@ class EvictionTest {
         AccountOwners node = rig.node(new DataSize(HEAP.octets() / 10));
         long before = loads();
         for (int i = 0; i < 100; i++) {
+            var _ = node.owner(account).cached();
             rig.append(node.owner(account), "a", 1);
         }
         assertEquals(before + 1, loads());
@@ -79,6 +81,7 @@ class EvictionTest {
         AccountOwners node = rig.node(new DataSize(HEAP.octets() / 10));
         long before = loads();
         for (int i = 0; i < 100; i++) {
+            var _ = node.owner(large).cached();
             rig.append(node.owner(large), "a", 1);
             rig.create(node.owner(newAccount(1 + i)), "a");
         }

@@ -6,8 +6,10 @@ import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
 
@@ -27,6 +29,16 @@ public abstract class ForwardingLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return log.head(account);
+    }
+
+    @Override
+    public Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return log.outlinedHead(account);
+    }
+
+    @Override
+    public void putOutline(AccountId account, Head at, Octets outline) {
+        log.putOutline(account, at, outline);
     }
 
     @Override

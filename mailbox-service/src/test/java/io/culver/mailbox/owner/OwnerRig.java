@@ -21,6 +21,7 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.Flags;
+import io.culver.model.HeapShare;
 import io.culver.model.InternalDate;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -53,6 +54,7 @@ final class OwnerRig {
     private final Random random;
     private LogBounds bounds = LogBounds.STANDARD;
     private Clock clock = Clock.systemUTC();
+    private DataSize processHeap = HeapShare.OF_THIS_PROCESS.heap();
     private Duration retention = Duration.ofDays(14);
     private AccountLog log = store.accountLog();
     private SnapshotStore snapshots = store.snapshots();
@@ -69,6 +71,11 @@ final class OwnerRig {
 
     OwnerRig bounded(LogBounds other) {
         bounds = other;
+        return this;
+    }
+
+    OwnerRig inProcessWith(DataSize heap) {
+        processHeap = heap;
         return this;
     }
 
@@ -118,6 +125,7 @@ final class OwnerRig {
     }
 
     private OwnerEnvironment environment(SimpleMeterRegistry registry) {
+        var metrics = new OwnerMetrics(registry, TracerProvider.noop().get("test"));
         return new OwnerEnvironment(
                 log,
                 snapshots,
@@ -127,10 +135,11 @@ final class OwnerRig {
                 random,
                 _ -> LockSupport.parkNanos(20_000),
                 Thread::startVirtualThread,
-                new OwnerMetrics(registry, TracerProvider.noop().get("test")),
+                metrics,
                 retention,
                 bounds,
-                QuotaLimits.NONE);
+                QuotaLimits.NONE,
+                new LargestAccount(processHeap, metrics));
     }
 
     AccountRemoval removals(AccountOwners node) {

@@ -186,6 +186,7 @@ class RetentionTest {
 
     private void checkpoint() {
         AccountOwners node = rig.node();
+        var _ = node.owner(OwnerRig.ACCOUNT).cached(); // only loaded accounts get one
         rig.append(node.owner(OwnerRig.ACCOUNT), B.value(), 1);
         node.close();
     }

@@ -3,12 +3,14 @@ package io.culver.mailbox.owner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.testkit.Eventually;
 import java.lang.ref.WeakReference;
@@ -61,14 +63,15 @@ class SlowStoreMemoryTest {
         AccountOwners node = rig.node(HEAP);
         long before = loads();
         log.shut();
-        List<Thread> callers = callEach(it -> rig.create(node.owner(it), "b"));
+        List<Thread> callers =
+                callEach(it -> node.owner(it).execute(rig.newOp(), new Request.RenewUidValidity()));
         long loaded = loads() - before;
         log.open();
         join(callers);
 
         int most = MemoryLimits.BUSY_BEYOND_SHARE + MemoryLimits.LOADS_AT_ONCE + 1;
         assertTrue(loaded <= most, loaded + " accounts were loaded");
-        accounts.forEach(it -> assertEquals(2, node.owner(it).current().mailboxCount()));
+        accounts.forEach(it -> assertEquals(new ModSeq(2), node.owner(it).current().seq()));
     }
 
     @Test
@@ -78,6 +81,7 @@ class SlowStoreMemoryTest {
         List<WeakReference<AccountOwner>> owners = new ArrayList<>();
         snapshots.writes.drainPermits();
         for (AccountId account : used) {
+            var _ = node.owner(account).cached();
             for (int i = 0; i < MailboxLimits.TAIL_ENTRIES_AT_EVICTION; i++) {
                 rig.append(node.owner(account), "a", 1);
             }

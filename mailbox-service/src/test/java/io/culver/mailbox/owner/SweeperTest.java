@@ -98,6 +98,7 @@ class SweeperTest {
     private void day() {
         AccountOwners node = rig.node();
         clock.advance(Duration.ofDays(1));
+        var _ = node.owner(OwnerRig.ACCOUNT).cached(); // only loaded accounts get a checkpoint
         append(node.owner(OwnerRig.ACCOUNT), B);
         node.close();
     }
@@ -126,6 +127,22 @@ class SweeperTest {
         rig.create(owner, A.value());
         rig.create(owner, B.value());
         return owner;
+    }
+
+    @Test
+    void deletesExpungedMailOfAnAccountWithTooFewChangesForACheckpoint() {
+        append(begin(), A);
+        expunge(rig.owner(), A, uids(1, 1));
+        rig.append(rig.owner(), B.value(), 1);
+        AccountOwners node = rig.node();
+
+        for (int day = 0; day < 32; day++) {
+            clock.advance(Duration.ofDays(1));
+            rig.append(node.owner(OwnerRig.ACCOUNT), B.value(), 1);
+            var _ = node.sweep(OwnerRig.ACCOUNT);
+        }
+
+        assertTrue(!isStored(0));
     }
 
     @Test

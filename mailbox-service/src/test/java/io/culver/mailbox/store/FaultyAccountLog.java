@@ -2,6 +2,7 @@ package io.culver.mailbox.store;
 
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,17 @@ public final class FaultyAccountLog implements AccountLog {
     public synchronized Optional<Head> head(AccountId account) {
         deliverSome();
         return log.head(account);
+    }
+
+    @Override
+    public synchronized Optional<OutlinedHead> outlinedHead(AccountId account) {
+        deliverSome();
+        return log.outlinedHead(account);
+    }
+
+    @Override
+    public synchronized void putOutline(AccountId account, Head at, Octets outline) {
+        log.putOutline(account, at, outline);
     }
 
     @Override

@@ -114,8 +114,8 @@ public abstract class QuotaContract extends AccountContract {
         append(owner(), A, 2);
         limit(QuotaResource.MESSAGE, 3);
         AccountOwner owner = owner();
-        for (int i = 0; i < 3; i++) {
-            owner.newEmailId(); // into the second block: no reservation joins the requests below
+        for (int i = 0; i < 4; i++) {
+            owner.newEmailId(); // into the third block: no reservation joins the requests below
         }
         AccountState before = owner.current();
         MailboxState mailbox = mailbox(owner, A);

@@ -15,6 +15,14 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class Outlines extends OutlineContract {
+        @Override
+        protected AccountLog log() {
+            return store().accountLog();
+        }
+    }
+
+    @Nested
     class Snapshots extends SnapshotStoreContract {
         @Override
         protected SnapshotStore snapshots() {

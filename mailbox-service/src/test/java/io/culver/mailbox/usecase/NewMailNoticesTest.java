@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
+import io.culver.model.EmailId;
 import io.culver.model.ModSeq;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** When the search service is notified of new mail. */
@@ -23,40 +25,41 @@ class NewMailNoticesTest {
     private record Notice(AccountId account, long seq) {}
 
     @Test
-    void countsTheMessagesOfEachAccount() {
-        int together = MailboxLimits.INDEXED_TOGETHER;
-        for (int i = 1; i <= 2 * together; i++) {
-            notices.added(ANNE, 1, new ModSeq(i));
-            notices.added(BOB, 1, new ModSeq(1000 + i / 2));
-            if (i == together - 1) {
-                assertEquals(List.of(), sent);
-            }
+    void announcesEveryHundredthMessageOfEachAccount() {
+        for (int i = 1; i <= 250; i++) {
+            notices.added(ANNE, List.of(new EmailId(i)), new ModSeq(i));
+            notices.added(BOB, List.of(new EmailId(120 + i)), new ModSeq(1000 + i));
         }
+
         assertEquals(
                 List.of(
-                        new Notice(ANNE, together),
-                        new Notice(BOB, 1000 + together / 2),
-                        new Notice(ANNE, 2L * together),
-                        new Notice(BOB, 1000 + together)),
+                        new Notice(BOB, 1080),
+                        new Notice(ANNE, 100),
+                        new Notice(BOB, 1180),
+                        new Notice(ANNE, 200)),
                 sent);
-    }
-
-    /** Each notification makes the search service read the account, which loads it. */
-    @Test
-    void notifiesAsSeldomWithMoreAccountsThanItCounts() {
-        for (int i = 0; i <= MailboxLimits.UNANNOUNCED_ACCOUNTS; i++) {
-            notices.added(new AccountId(new UUID(1, i)), 1, new ModSeq(1));
-        }
-        for (int i = 1; i <= 3 * MailboxLimits.INDEXED_TOGETHER; i++) {
-            notices.added(ANNE, 1, new ModSeq(i));
-        }
-        assertEquals(List.of(ANNE, ANNE, ANNE), sent.stream().map(Notice::account).toList());
     }
 
     @Test
     void announcesManyMessagesOfOneChange() {
-        notices.added(ANNE, 5_000, new ModSeq(7));
-        notices.added(ANNE, 1, new ModSeq(8));
+        notices.added(
+                ANNE,
+                LongStream.range(0, MailboxLimits.INDEXED_TOGETHER)
+                        .mapToObj(it -> new EmailId(2 * it + 1))
+                        .toList(),
+                new ModSeq(7));
+        notices.added(ANNE, List.of(new EmailId(201)), new ModSeq(8));
+
         assertEquals(List.of(new Notice(ANNE, 7)), sent);
+    }
+
+    /** Each notification makes the search service load the account. */
+    @Test
+    void announcesNoSingleMessageHoweverManyAccountsGetOne() {
+        for (int i = 0; i < 200_000; i++) {
+            notices.added(new AccountId(new UUID(1, i)), List.of(new EmailId(1)), new ModSeq(2));
+        }
+
+        assertEquals(List.of(), sent);
     }
 }

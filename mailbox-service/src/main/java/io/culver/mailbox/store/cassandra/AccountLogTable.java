@@ -13,6 +13,7 @@ import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
@@ -22,12 +23,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Table {@code account_log}: the entries of each account, and a HEAD row above them.
+ * Table {@code account_log}: the entries of each account, and a HEAD row above them, whose column
+ * {@code entry} has the account's outline.
  *
- * <p>Written only by conditional batches, at LOCAL_SERIAL and LOCAL_QUORUM. Two exceptions concern
- * the HEAD row: INSERT IF NOT EXISTS creates it, and UPDATE IF changes its status. Conditions are
- * on the HEAD row, never on a static column, for which Cassandra would read the partition's first
- * live row. Callers choose the consistency level of reads.
+ * <p>Written only by conditional batches, at LOCAL_SERIAL and LOCAL_QUORUM. The exceptions concern
+ * the HEAD row: INSERT IF NOT EXISTS creates it, and UPDATE IF changes its status or outline.
+ * Conditions are on the HEAD row, never on a static column, for which Cassandra would read the
+ * partition's first live row. Callers choose the consistency level of reads.
  */
 final class AccountLogTable {
     private static final String CREATE =
@@ -39,7 +41,14 @@ final class AccountLogTable {
             """;
     private static final String MOVE_HEAD =
             """
-            UPDATE account_log SET head_seq = :head, head_commit = :commit, head_hash = :hash
+            UPDATE account_log SET head_seq = :head, head_commit = :commit, head_hash = :hash,
+                entry = :outline
+            WHERE account_id = :account AND seq = 9223372036854775807
+            IF head_seq = :expected AND head_hash = :expected_hash AND status = 0
+            """;
+    private static final String PUT_OUTLINE =
+            """
+            UPDATE account_log SET entry = :outline
             WHERE account_id = :account AND seq = 9223372036854775807
             IF head_seq = :expected AND head_hash = :expected_hash AND status = 0
             """;
@@ -78,6 +87,11 @@ final class AccountLogTable {
             FROM account_log
             WHERE account_id = :account AND seq = 9223372036854775807
             """;
+    private static final String OUTLINED_HEAD =
+            """
+            SELECT head_seq, head_commit, head_hash, checkpoint_seq, root_id, floor_seq, status, entry
+            FROM account_log WHERE account_id = :account AND seq = 9223372036854775807
+            """;
     private static final String TAIL =
             """
             SELECT seq, commit_id, entry, head_seq FROM account_log
@@ -107,6 +121,8 @@ final class AccountLogTable {
     private final PreparedStatement deleteHead;
     private final PreparedStatement head;
     private final PreparedStatement tail;
+    private final PreparedStatement putOutline;
+    private final PreparedStatement outlinedHead;
 
     AccountLogTable(CqlClient client) {
         this.client = client;
@@ -119,6 +135,8 @@ final class AccountLogTable {
         deleteHead = client.prepare(DELETE_HEAD);
         head = client.prepare(HEAD);
         tail = client.prepare(TAIL);
+        putOutline = client.prepare(PUT_OUTLINE);
+        outlinedHead = client.prepare(OUTLINED_HEAD);
     }
 
     /** Creates the HEAD row of an account that has none. */
@@ -150,6 +168,10 @@ final class AccountLogTable {
                         .setToNull("expected_hash");
         if (expected.hash().isPresent()) {
             condition = condition.setUuid("expected_hash", expected.hash().get().value());
+        }
+        if (commit.outline().isPresent()) { // a value that is not set is not written
+            condition =
+                    condition.setByteBuffer("outline", commit.outline().get().asReadOnlyBuffer());
         }
         BatchStatementBuilder batch = conditionalBatch(condition);
         for (Octets entry : commit.entries()) {
@@ -227,6 +249,31 @@ final class AccountLogTable {
                                 .setConsistencyLevel(level)
                                 .setIdempotent(true))
                 .map(AccountLogTable::head);
+    }
+
+    CasOutcome putOutline(AccountId account, Head at, Octets outline) {
+        return client.conditionally(
+                putOutline
+                        .bind()
+                        .setUuid("account", account.value())
+                        .setByteBuffer("outline", outline.asReadOnlyBuffer())
+                        .setLong("expected", at.seq().value())
+                        .setUuid("expected_hash", at.hash().map(EntryHash::value).orElse(null)));
+    }
+
+    Optional<OutlinedHead> outlinedHead(AccountId account, ConsistencyLevel level) {
+        return client.row(
+                        outlinedHead
+                                .bind()
+                                .setUuid("account", account.value())
+                                .setConsistencyLevel(level)
+                                .setIdempotent(true))
+                .map(row ->
+                        new OutlinedHead(
+                                head(row),
+                                row.isNull("entry")
+                                        ? Optional.empty()
+                                        : Optional.of(Columns.octets(row, "entry"))));
     }
 
     Tail tail(AccountId account, ModSeq since, int limit, ConsistencyLevel level) {

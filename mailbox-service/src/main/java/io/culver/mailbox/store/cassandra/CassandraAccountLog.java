@@ -10,10 +10,12 @@ import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
 
@@ -40,6 +42,17 @@ final class CassandraAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return table.head(account, LOCAL_QUORUM);
+    }
+
+    @Override
+    public Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return table.outlinedHead(account, LOCAL_QUORUM);
+    }
+
+    @Override
+    public void putOutline(AccountId account, Head at, Octets outline) {
+        CallSizes.checkOutline(outline);
+        var _ = table.putOutline(account, at, outline);
     }
 
     /**

@@ -8,6 +8,7 @@ import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -19,10 +20,11 @@ import java.util.Optional;
 
 /**
  * Account logs in RocksDB. An entry's key is {@code account seq}, its value {@code commit octets}.
- * The row after all entries is the account's head.
+ * The row after all entries is the account's head, the one before them its outline.
  */
 final class EmbeddedAccountLog implements AccountLog {
     private static final long HEAD = Long.MAX_VALUE;
+    private static final long OUTLINE = 0;
     private static final int COMMIT_ID_BYTES = 16;
 
     private final Database database;
@@ -47,6 +49,32 @@ final class EmbeddedAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return database.get(ColumnFamily.LOG, key(account, HEAD)).map(HeadRow::decode);
+    }
+
+    @Override
+    public Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return head(account)
+                .map(head ->
+                        new OutlinedHead(
+                                head,
+                                database.get(ColumnFamily.LOG, key(account, OUTLINE))
+                                        .map(Octets::wrap)));
+    }
+
+    @Override
+    public void putOutline(AccountId account, Head at, Octets outline) {
+        CallSizes.checkOutline(outline);
+        locks.locked(
+                account,
+                () ->
+                        head(account)
+                                        .filter(it -> it.isOpen() && it.endsAtSameEntryAs(at))
+                                        .isPresent()
+                                && written(batch -> putOutline(batch, account, outline)));
+    }
+
+    private static void putOutline(Batch batch, AccountId account, Octets outline) {
+        batch.put(ColumnFamily.LOG, key(account, OUTLINE), outline.toArray());
     }
 
     @Override
@@ -90,6 +118,7 @@ final class EmbeddedAccountLog implements AccountLog {
         boolean isKnown =
                 written(batch -> {
                     putHead(batch, account, next);
+                    commit.outline().ifPresent(it -> putOutline(batch, account, it));
                     long seq = expected.seq().value();
                     for (Octets entry : commit.entries()) {
                         byte[] key = key(account, ++seq);
@@ -145,7 +174,7 @@ final class EmbeddedAccountLog implements AccountLog {
                     if (head(account).filter(Head::isClosed).isPresent()) {
                         database.write(batch -> {
                             batch.deleteRange(
-                                    ColumnFamily.LOG, key(account, 0), key(account, HEAD));
+                                    ColumnFamily.LOG, key(account, OUTLINE), key(account, HEAD));
                             batch.delete(ColumnFamily.LOG, key(account, HEAD));
                         });
                     }

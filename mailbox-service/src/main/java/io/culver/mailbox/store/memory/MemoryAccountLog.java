@@ -7,6 +7,7 @@ import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -31,6 +32,17 @@ final class MemoryAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return Optional.ofNullable(logs.get(account)).map(Log::head);
+    }
+
+    @Override
+    public Optional<OutlinedHead> outlinedHead(AccountId account) {
+        return Optional.ofNullable(logs.get(account)).map(Log::outlinedHead);
+    }
+
+    @Override
+    public void putOutline(AccountId account, Head at, Octets outline) {
+        CallSizes.checkOutline(outline);
+        Optional.ofNullable(logs.get(account)).ifPresent(it -> it.putOutline(at, outline));
     }
 
     @Override
@@ -72,6 +84,7 @@ final class MemoryAccountLog implements AccountLog {
     private static final class Log {
         private final NavigableMap<ModSeq, LogEntry> entries = new TreeMap<>();
         private Head head;
+        private Optional<Octets> outline = Optional.empty();
 
         Log(Head beginning) {
             head = beginning;
@@ -79,6 +92,16 @@ final class MemoryAccountLog implements AccountLog {
 
         synchronized Head head() {
             return head;
+        }
+
+        synchronized OutlinedHead outlinedHead() {
+            return new OutlinedHead(head, outline);
+        }
+
+        synchronized void putOutline(Head at, Octets next) {
+            if (head.isOpen() && head.endsAtSameEntryAs(at)) {
+                outline = Optional.of(next);
+            }
         }
 
         synchronized List<LogEntry> entries(ModSeq since, int limit) {
@@ -98,6 +121,7 @@ final class MemoryAccountLog implements AccountLog {
                     entries.put(seq, new LogEntry(seq, commit.id(), entry));
                 }
                 head = head.after(commit);
+                outline = commit.outline().isPresent() ? commit.outline() : outline;
                 return new AppendOutcome.Appended(head);
             }
             return head.isAfter(expected, commit)

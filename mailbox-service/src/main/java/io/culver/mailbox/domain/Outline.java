@@ -1,0 +1,73 @@
+package io.culver.mailbox.domain;
+
+import io.culver.model.Actor;
+import io.culver.model.Attempt;
+
+/**
+ * An account without its messages and remembered answers. Its size does not grow with the mail, and
+ * it is enough to decide what a delivery requests. Immutable.
+ *
+ * <p>Invariant: for the requests that it {@linkplain #decides decides}, {@link Decider} returns the
+ * same for its state as for the whole one, and applying the change leads to the outline of the
+ * whole result.
+ *
+ * @param state with empty mailboxes and an empty window, but with the usage of all messages
+ */
+public record Outline(AccountState state, RecentOps ops) {
+    public static Outline of(AccountState whole) {
+        return new Outline(whole.withoutMessages(), RecentOps.of(whole.window()));
+    }
+
+    /**
+     * An outline as it was stored.
+     *
+     * @param empty the account as if it had no messages
+     */
+    public static Outline of(AccountState empty, long messages, long octets, RecentOps ops) {
+        return new Outline(empty.with(new Usage(messages, octets)), ops);
+    }
+
+    /** Whether the decision depends neither on existing messages nor on a remembered answer. */
+    public boolean decides(Attempt attempt, Actor actor, Request request) {
+        return mayDecide(attempt, actor, request) && !ops.mayContain(attempt.op());
+    }
+
+    /** False if no outline decides the request. */
+    public static boolean mayDecide(Attempt attempt, Actor actor, Request request) {
+        return actor instanceof Actor.Owner && !attempt.mayBeDone() && isOfDelivery(request);
+    }
+
+    private static boolean isOfDelivery(Request request) {
+        return switch (request) {
+            case Request.ReserveEmailIds _,
+                    Request.AppendMessages _,
+                    Request.RememberIds _,
+                    Request.CreateMailbox _,
+                    Request.Subscribe _ ->
+                    true;
+            case Request.DeleteMailbox _,
+                    Request.RenameMailbox _,
+                    Request.Unsubscribe _,
+                    Request.ReplaceMessage _,
+                    Request.StoreFlags _,
+                    Request.RestoreSeen _,
+                    Request.Expunge _,
+                    Request.CopyMessages _,
+                    Request.MoveMessages _,
+                    Request.RenewUidValidity _,
+                    Request.SetMetadata _,
+                    Request.SetAcl _,
+                    Request.SetQuota _ ->
+                    false;
+        };
+    }
+
+    /**
+     * The outline after a commit.
+     *
+     * @param after the result of applying its entries, all of one time, to {@link #state}
+     */
+    public Outline followedBy(AccountState after) {
+        return new Outline(after.withoutMessages(), ops.plus(after.window()));
+    }
+}
