@@ -2,6 +2,8 @@ package io.culver.perf.scale;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
 import io.culver.perf.server.CulverCluster;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -35,6 +37,17 @@ final class Accounts {
 
     static void add(CulverCluster cluster, List<String> logins) {
         cluster.addAccounts(logins, DIGEST);
+    }
+
+    /** Adds accounts whose password costs a real hash to check. All share that of the first. */
+    static void addHashed(Trial trial, CulverCluster cluster, List<String> logins) {
+        try (var administration = cluster.administration()) {
+            var _ =
+                    administration.addAccount(
+                            new LoginName(logins.getFirst()), Secret.of(PASSWORD));
+        }
+        String hash = trial.keyspaces().passwordHash(cluster.keyspace(), logins.getFirst());
+        cluster.addAccounts(logins.subList(1, logins.size()), hash);
     }
 
     /** Adds accounts whose INBOX has copies of one message. */

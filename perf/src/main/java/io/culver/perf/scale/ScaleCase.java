@@ -16,15 +16,37 @@ public enum ScaleCase {
     DELIVERY(
             "mail for accounts of 10,000 messages that are not in memory",
             Kind.COUNTS,
-            DeliveryCase::run);
+            DeliveryCase::run),
+    NODES("more and more nodes, with equal load for each", Kind.TIMES, NodeCases::costs),
+    THROUGHPUT("more and more capped nodes, at full load", Kind.TIMES, NodeCases::throughput),
+    JOIN("a mailbox node joins", Kind.TIMES, ChangeCases::join),
+    RESTART("all mailbox nodes restart in turn", Kind.TIMES, ChangeCases::restart),
+    DRAIN("a front end drains", Kind.TIMES, ChangeCases::drain),
+    OVERLOAD("three times the load that a node can serve", Kind.TIMES, OverloadCases::overload),
+    GREEDY(
+            "one account searches, sorts and downloads on 50 connections",
+            Kind.TIMES,
+            OverloadCases::greedy),
+    RING(
+            "a Cassandra node joins, one is replaced, a repair runs, during a storm",
+            Kind.LONG_TIMES,
+            RingCase::run),
+    KILL("a mailbox node is killed", Kind.UPSET, UpsetCases::kill),
+    SLOW_STORE("Cassandra answers after 5 s", Kind.UPSET, UpsetCases::slowStore),
+    RECONNECT(
+            "a front end is killed, and all reconnect at once", Kind.UPSET, UpsetCases::reconnect),
+    FLAPPING("a mailbox node comes and goes every ten seconds", Kind.UPSET, UpsetCases::flapping);
 
     private enum Kind {
         /** May run beside a case that rests. */
         COUNTS,
         /** Needs the machine for itself. */
         TIMES,
-        /** Takes many minutes at any size, so a quick run has it only if it is named. */
-        LONG
+        /** Takes minutes at any size, so a quick run has it only if it is named. */
+        LONG_COUNTS,
+        LONG_TIMES,
+        /** Runs only if it is named. */
+        UPSET
     }
 
     private interface Body {
@@ -53,7 +75,12 @@ public enum ScaleCase {
     /** The cases of a run that names none. */
     static Set<ScaleCase> usual(boolean isQuick) {
         return Stream.of(values())
-                .filter(it -> !isQuick || it.kind != Kind.LONG)
+                .filter(it ->
+                        switch (it.kind) {
+                            case COUNTS, TIMES -> true;
+                            case LONG_COUNTS, LONG_TIMES -> !isQuick;
+                            case UPSET -> false;
+                        })
                 .collect(Collectors.toSet());
     }
 
@@ -66,7 +93,7 @@ public enum ScaleCase {
     }
 
     boolean isTimed() {
-        return kind != Kind.COUNTS;
+        return kind != Kind.COUNTS && kind != Kind.LONG_COUNTS;
     }
 
     void run(Trial trial) throws Exception {

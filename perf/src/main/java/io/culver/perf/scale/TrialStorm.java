@@ -22,13 +22,21 @@ final class TrialStorm {
 
     /** Adds the storm's accounts, and begins it. */
     static TrialStorm begin(Trial trial, CulverCluster cluster) {
+        return begin(trial, cluster, Trial.isLargeMachine() ? PUSH : LATEST_PUSH);
+    }
+
+    /** Likewise, for a case in which notifications get lost. */
+    static TrialStorm beginAmidFaults(Trial trial, CulverCluster cluster) {
+        return begin(trial, cluster, LATEST_PUSH);
+    }
+
+    private static TrialStorm begin(Trial trial, CulverCluster cluster, Duration push) {
         Storms storms =
                 ServiceLoader.load(Storms.class)
                         .findFirst()
                         .orElseThrow(
                                 () -> new IllegalStateException("the module faults is missing"));
         Accounts.add(cluster, storms.users());
-        Duration push = Trial.isLargeMachine() ? PUSH : LATEST_PUSH;
         Storms.Running running = storms.begin(cluster.imap(), Accounts.PASSWORD, push);
         trial.own(running::stop);
         return new TrialStorm(trial, running);

@@ -83,7 +83,9 @@ public final class CulverCluster implements AutoCloseable {
 
     /** Starts all processes but these, and waits until they are ready. */
     public void start(ClusterNode... later) throws IOException, InterruptedException {
-        mailboxes.getFirst().start(); // creates the schema
+        if (mailboxes.stream().noneMatch(ClusterNode::isStarted)) {
+            mailboxes.getFirst().start(); // creates the schema
+        }
         List<ClusterNode> leftOut = List.of(later);
         List<ClusterNode> others =
                 nodes().filter(it -> !it.isStarted() && !leftOut.contains(it)).toList();

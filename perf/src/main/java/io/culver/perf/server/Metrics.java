@@ -41,10 +41,18 @@ public record Metrics(Map<String, Double> series) {
         return new Metrics(series);
     }
 
+    public boolean has(String name) {
+        return series.keySet().stream().anyMatch(it -> isOf(name, it));
+    }
+
+    private static boolean isOf(String name, String labeled) {
+        return labeled.equals(name) || labeled.startsWith(name + "{");
+    }
+
     /** The sum over all labels; 0 for a metric that has had no event yet. */
     public double sum(String name) {
         return series.entrySet().stream()
-                .filter(it -> it.getKey().equals(name) || it.getKey().startsWith(name + "{"))
+                .filter(it -> isOf(name, it.getKey()))
                 .mapToDouble(Map.Entry::getValue)
                 .sum();
     }
