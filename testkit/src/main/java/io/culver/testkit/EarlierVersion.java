@@ -15,7 +15,7 @@ public enum EarlierVersion {
     /** Cassandra's schema up to V012. */
     SECOND("6afb5745");
 
-    private static final Path BUILD = Path.of("..", "standalone", "src", "test", "past", "build");
+    private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
 
     private final String commit;
 
@@ -35,8 +35,13 @@ public enum EarlierVersion {
      * @throws IOException if it cannot be built, for instance because the history is missing
      */
     public Path checkout() throws IOException, InterruptedException {
+        return checkout(Path.of(".."));
+    }
+
+    /** As {@link #checkout()}, for a program whose working directory is not a module's. */
+    public Path checkout(Path project) throws IOException, InterruptedException {
         Process build =
-                new ProcessBuilder(BUILD.toString(), commit)
+                new ProcessBuilder(project.resolve(BUILD).toString(), commit)
                         .redirectError(ProcessBuilder.Redirect.INHERIT)
                         .start();
         String printed = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

@@ -17,6 +17,10 @@ public enum ScaleCase {
             "mail for accounts of 10,000 messages that are not in memory",
             Kind.COUNTS,
             DeliveryCase::run),
+    VERSIONS(
+            "the cluster changes beside nodes of earlier versions",
+            Kind.LONG_COUNTS,
+            VersionsCase::run),
     NODES("more and more nodes, with equal load for each", Kind.TIMES, NodeCases::costs),
     THROUGHPUT("more and more capped nodes, at full load", Kind.TIMES, NodeCases::throughput),
     JOIN("a mailbox node joins", Kind.TIMES, ChangeCases::join),
