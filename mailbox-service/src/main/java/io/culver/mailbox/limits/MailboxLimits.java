@@ -412,6 +412,9 @@ public final class MailboxLimits {
     /** Logs read concurrently for new subscriptions of one watch, and for regular checks. */
     public static final int WATCH_CHECKS = 32;
 
+    /** Watched logs whose heads one statement reads. More would load its coordinator unevenly. */
+    public static final int WATCH_CHECK_GROUP = 10;
+
     /** How often the log of each watched account is polled, in case a notification was lost. */
     public static final Duration WATCH_CHECK_INTERVAL = Duration.ofMinutes(1);
 

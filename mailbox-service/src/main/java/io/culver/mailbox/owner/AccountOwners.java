@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
@@ -24,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -104,6 +106,14 @@ public final class AccountOwners implements AutoCloseable {
         return head.seq().isAfter(since)
                 ? Optional.of(owner(account).upTo(head))
                 : Optional.empty();
+    }
+
+    /** The last changes of those of a few accounts whose logs are open, by one read. */
+    public Map<AccountId, ModSeq> lastChanges(List<AccountId> accounts) {
+        accounts.forEach(_ -> environment.metrics().headRead());
+        return environment.log().heads(accounts).entrySet().stream()
+                .filter(it -> it.getValue().isOpen())
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().seq()));
     }
 
     private Quota storedQuota(AccountId account) {

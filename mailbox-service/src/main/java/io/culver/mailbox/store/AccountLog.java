@@ -3,7 +3,9 @@ package io.culver.mailbox.store;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,6 +32,13 @@ public interface AccountLog {
      * does not exist.
      */
     Optional<Head> head(AccountId account);
+
+    /** The {@link #head} of each of a few logs that exist; one read where the store can do that. */
+    default Map<AccountId, Head> heads(List<AccountId> accounts) {
+        Map<AccountId, Head> heads = new HashMap<>();
+        accounts.forEach(account -> head(account).ifPresent(it -> heads.put(account, it)));
+        return heads;
+    }
 
     /** As {@link #head}, with the outline that was stored last, in one read. */
     Optional<OutlinedHead> outlinedHead(AccountId account);

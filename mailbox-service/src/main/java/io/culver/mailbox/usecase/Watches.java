@@ -1,15 +1,19 @@
 package io.culver.mailbox.usecase;
 
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
+import java.util.stream.Gatherers;
 
 /** The watches of all front ends at this node. */
 public final class Watches {
@@ -18,6 +22,9 @@ public final class Watches {
     private final WatchMetrics metrics;
     private final WatchSchedule schedule = new WatchSchedule();
     private final CheckQueue due;
+
+    /** Checks of several accounts, each known by its first one. */
+    private final CheckQueue dueGroups;
 
     /** One for each front end. */
     private final Set<Watch> open = new CopyOnWriteArraySet<>();
@@ -35,6 +42,7 @@ public final class Watches {
         this.threads = threads;
         this.metrics = new WatchMetrics(meters, this::accounts);
         due = new CheckQueue(threads, schedule::retry);
+        dueGroups = new CheckQueue(threads, schedule::retry);
     }
 
     private int accounts() {
@@ -61,7 +69,33 @@ public final class Watches {
      * be called once a second.
      */
     public void tick() {
-        schedule.nextSecond().forEach(account -> due.add(account, () -> check(account)));
+        schedule.nextSecond().stream()
+                .gather(Gatherers.windowFixed(MailboxLimits.WATCH_CHECK_GROUP))
+                .forEach(group -> dueGroups.add(group.getFirst(), () -> check(group)));
+    }
+
+    /** Most logs have no news, which one read shows. The others are checked one by one. */
+    private void check(List<AccountId> group) {
+        Map<AccountId, ModSeq> last = group.size() > 1 ? lastChanges(group) : Map.of();
+        for (AccountId account : group) {
+            ModSeq seq = last.get(account);
+            if (seq == null || isNews(account, seq)) {
+                due.add(account, () -> check(account));
+            }
+        }
+    }
+
+    private Map<AccountId, ModSeq> lastChanges(List<AccountId> group) {
+        try {
+            return owners.lastChanges(group);
+        } catch (MailException _) {
+            return Map.of(); // one damaged log must not hide the news of the others
+        }
+    }
+
+    private boolean isNews(AccountId account, ModSeq seq) {
+        return schedule.watches(account).stream()
+                .anyMatch(watch -> watch.announced(account).filter(seq::isAfter).isPresent());
     }
 
     /** Reads logs more often for a while: nodes may disagree about where to announce changes. */

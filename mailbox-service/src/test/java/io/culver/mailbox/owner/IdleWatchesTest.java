@@ -14,6 +14,7 @@ import io.culver.model.ModSeq;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -38,6 +39,7 @@ class IdleWatchesTest {
 
     private final Watches watches;
     private boolean isStoreDown;
+    private int statements;
 
     IdleWatchesTest() {
         var random = new Random(1);
@@ -53,7 +55,15 @@ class IdleWatchesTest {
                             throw new MailException(MailError.UNAVAILABLE, "No store");
                         }
                         reads.add(account);
+                        statements++;
                         return super.head(account);
+                    }
+
+                    @Override
+                    public Map<AccountId, Head> heads(List<AccountId> group) {
+                        Map<AccountId, Head> heads = super.heads(group);
+                        statements -= group.size() - 1;
+                        return heads;
                     }
                 });
         watches = new Watches(rig.node(), Runnable::run, new SimpleMeterRegistry());
@@ -72,6 +82,14 @@ class IdleWatchesTest {
             }
             assertEachOnce(all);
         }
+    }
+
+    @Test
+    void readsSeveralLogsInOneStatement() {
+        frontEnds(2);
+        statements = 0;
+        assertEachOnce(readsWithin(60));
+        assertTrue(statements <= ACCOUNTS / 10 + 60, statements + " statements");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -53,6 +54,16 @@ public abstract class AccountLogContract {
     @Test
     void anAccountWithoutALogHasNoHead() {
         assertEquals(Optional.empty(), log().head(new AccountId(UUID.randomUUID())));
+    }
+
+    @Test
+    void readsTheHeadsOfSeveralLogs() {
+        Head head = appended(Head.EMPTY, commit("one"));
+        AccountId other = new AccountId(UUID.randomUUID());
+        log().create(other);
+        assertEquals(
+                Map.of(account, head, other, Head.EMPTY),
+                log().heads(List.of(account, new AccountId(UUID.randomUUID()), other)));
     }
 
     @Test

@@ -20,7 +20,10 @@ import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
 
 /**
  * Table {@code account_log}: the entries of each account, and a HEAD row above them, whose column
@@ -87,6 +90,11 @@ final class AccountLogTable {
             FROM account_log
             WHERE account_id = :account AND seq = 9223372036854775807
             """;
+    private static final String HEADS =
+            """
+            SELECT account_id, head_seq, head_commit, head_hash, checkpoint_seq, root_id, floor_seq, status
+            FROM account_log WHERE account_id IN :accounts AND seq = 9223372036854775807
+            """;
     private static final String OUTLINED_HEAD =
             """
             SELECT head_seq, head_commit, head_hash, checkpoint_seq, root_id, floor_seq, status, entry
@@ -120,6 +128,7 @@ final class AccountLogTable {
     private final PreparedStatement changeStatus;
     private final PreparedStatement deleteHead;
     private final PreparedStatement head;
+    private final PreparedStatement heads;
     private final PreparedStatement tail;
     private final PreparedStatement putOutline;
     private final PreparedStatement outlinedHead;
@@ -134,6 +143,7 @@ final class AccountLogTable {
         changeStatus = client.prepare(CHANGE_STATUS);
         deleteHead = client.prepare(DELETE_HEAD);
         head = client.prepare(HEAD);
+        heads = client.prepare(HEADS);
         tail = client.prepare(TAIL);
         putOutline = client.prepare(PUT_OUTLINE);
         outlinedHead = client.prepare(OUTLINED_HEAD);
@@ -249,6 +259,21 @@ final class AccountLogTable {
                                 .setConsistencyLevel(level)
                                 .setIdempotent(true))
                 .map(AccountLogTable::head);
+    }
+
+    Map<AccountId, Head> heads(List<AccountId> accounts, ConsistencyLevel level) {
+        List<UUID> ids = accounts.stream().map(AccountId::value).toList();
+        return client
+                .rows(
+                        heads.bind()
+                                .setList("accounts", ids, UUID.class)
+                                .setConsistencyLevel(level)
+                                .setIdempotent(true))
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                row -> new AccountId(Columns.uuid(row, "account_id")),
+                                AccountLogTable::head));
     }
 
     CasOutcome putOutline(AccountId account, Head at, Octets outline) {

@@ -17,6 +17,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Account logs in Cassandra: a commit is one round of Paxos on the account's partition. */
@@ -42,6 +43,11 @@ final class CassandraAccountLog implements AccountLog {
     @Override
     public Optional<Head> head(AccountId account) {
         return table.head(account, LOCAL_QUORUM);
+    }
+
+    @Override
+    public Map<AccountId, Head> heads(List<AccountId> accounts) {
+        return table.heads(accounts, LOCAL_QUORUM);
     }
 
     @Override
