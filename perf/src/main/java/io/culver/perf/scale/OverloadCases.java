@@ -38,6 +38,9 @@ final class OverloadCases {
             cluster.mailboxes().getFirst().cap(cores);
             findings.note("cores of the mailbox node", cores);
         }
+        if (!trial.options().isQuick()) {
+            var _ = load.best(); // the first climb lets the compilers work
+        }
         double best = load.best();
         load.day().pause();
         Figures usual = load.usual(best / 3);
@@ -53,6 +56,7 @@ final class OverloadCases {
         findings.note("best rate, commands a second", best);
         findings.atLeast(
                 "served during the overload, % of it", 100 * during.perSecond() / best, 80);
+        findings.atMost("served, % of the offered: else it was no overload", 100 * during.perSecond() / (3 * best), 90);
         load.noteFailures(during);
         load.judgeFailures("10 s later: refused or unanswered", after);
         findings.atLeast(
