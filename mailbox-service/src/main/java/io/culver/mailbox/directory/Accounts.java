@@ -32,7 +32,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -450,11 +449,9 @@ public final class Accounts {
         return store.logins().find(account).flatMap(StoredLogins::last);
     }
 
-    /** The times of the last logins of all accounts that had one. */
-    public Map<AccountId, Instant> lastLogins() {
-        Map<AccountId, Instant> all = new HashMap<>();
-        store.logins().forEachLast(all::put);
-        return all;
+    /** The times of the last logins of those of some accounts that had one. */
+    public Map<AccountId, Instant> lastLogins(List<AccountId> accounts) {
+        return store.logins().lastOf(accounts);
     }
 
     /** Usage and limits, as {@link AccountOwners#quota}. */

@@ -20,19 +20,22 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
-/** Answers {@code ListAccounts}. Reads accounts a few at a time, and only if quotas are wanted. */
+/** Answers {@code ListAccounts}. Holds only a few accounts at a time. */
 final class AccountListing {
+    /** Accounts whose last logins are read together. */
+    private static final int PAGE = 200;
+
     private final Accounts accounts;
     private final Executor threads;
     private final boolean hasQuotas;
-    private final Map<AccountId, Instant> lastLogins;
+    private final boolean hasLastLogins;
     private final String suffix;
 
     AccountListing(Accounts accounts, Executor threads, ListAccountsRequest request) {
         this.accounts = accounts;
         this.threads = threads;
         hasQuotas = request.getQuota();
-        lastLogins = request.getLastLogin() ? accounts.lastLogins() : Map.of();
+        hasLastLogins = request.getLastLogin();
         String domain = request.getDomain();
         suffix = domain.isEmpty() ? "" : NameCodec.loginName("@" + domain).unicode().value();
     }
@@ -42,7 +45,7 @@ final class AccountListing {
         accounts.forEach(entry -> {
             if (entry.login().unicode().value().endsWith(suffix)) {
                 waiting.add(entry);
-                if (!hasQuotas || waiting.size() == MailboxLimits.QUOTAS_AT_ONCE) {
+                if (waiting.size() == (hasQuotas ? MailboxLimits.QUOTAS_AT_ONCE : PAGE)) {
                     send(waiting, out);
                 }
             }
@@ -51,16 +54,22 @@ final class AccountListing {
     }
 
     private void send(List<DirectoryEntry> waiting, Consumer<ListAccountsResponse> out) {
+        Map<AccountId, Instant> lastLogins =
+                hasLastLogins
+                        ? accounts.lastLogins(
+                                waiting.stream().map(DirectoryEntry::account).toList())
+                        : Map.of();
         if (hasQuotas) {
-            Parallel.map(threads, waiting, this::withQuota).forEach(out);
+            Parallel.map(threads, waiting, entry -> withQuota(entry, lastLogins)).forEach(out);
         } else {
-            waiting.forEach(entry -> out.accept(encode(entry).build()));
+            waiting.forEach(entry -> out.accept(encode(entry, lastLogins).build()));
         }
         waiting.clear();
     }
 
-    private ListAccountsResponse withQuota(DirectoryEntry entry) {
-        var response = encode(entry);
+    private ListAccountsResponse withQuota(
+            DirectoryEntry entry, Map<AccountId, Instant> lastLogins) {
+        var response = encode(entry, lastLogins);
         try {
             response.setQuota(QuotaCodec.encode(accounts.quota(entry.account())));
         } catch (MailException e) {
@@ -72,7 +81,8 @@ final class AccountListing {
         return response.build();
     }
 
-    private ListAccountsResponse.Builder encode(DirectoryEntry entry) {
+    private static ListAccountsResponse.Builder encode(
+            DirectoryEntry entry, Map<AccountId, Instant> lastLogins) {
         var response =
                 ListAccountsResponse.newBuilder()
                         .setLogin(entry.login().value())

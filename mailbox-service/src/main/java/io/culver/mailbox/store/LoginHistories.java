@@ -2,9 +2,11 @@ package io.culver.mailbox.store;
 
 import io.culver.model.AccountId;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 
 /** The login history of each account. Linearizable per account. */
 public interface LoginHistories {
@@ -21,6 +23,12 @@ public interface LoginHistories {
     /** Deletes the history of an account; succeeds if there is none. */
     void delete(AccountId account);
 
-    /** Visits the last successful logins of all accounts, in no particular order. */
-    void forEachLast(BiConsumer<AccountId, Instant> visitor);
+    /** The last successful logins of those of some accounts that had one. May lack the newest. */
+    default Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+        Map<AccountId, Instant> last = new HashMap<>();
+        for (AccountId account : accounts) {
+            find(account).flatMap(StoredLogins::last).ifPresent(it -> last.put(account, it));
+        }
+        return last;
+    }
 }

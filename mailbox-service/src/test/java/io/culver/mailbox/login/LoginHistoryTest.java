@@ -24,7 +24,6 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,9 +109,7 @@ class LoginHistoryTest {
                         new PastLogins(LAPTOP, "", "Wrong password", now, now, 1),
                         logins(PHONE, start, start, 1)),
                 history.list(ACCOUNT));
-        Map<AccountId, Instant> last = new HashMap<>();
-        store.logins().forEachLast(last::put);
-        assertEquals(Map.of(ACCOUNT, start), last);
+        assertEquals(Map.of(ACCOUNT, start), store.logins().lastOf(List.of(ACCOUNT)));
     }
 
     @Test

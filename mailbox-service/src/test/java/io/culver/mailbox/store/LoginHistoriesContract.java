@@ -9,6 +9,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,21 +54,20 @@ public abstract class LoginHistoriesContract {
         assertFalse(histories().swap(account, Optional.empty(), logins(1, Optional.empty())));
     }
 
-    /** More accounts than a page of the embedded store has. */
+    /** More accounts than one statement of Cassandra reads. */
     @Test
-    void visitsLastLogins() {
+    void readsLastLogins() {
         Map<AccountId, Instant> all = new HashMap<>();
-        for (int i = 0; i < 300; i++) {
+        for (int i = 0; i < 50; i++) {
             var each = new AccountId(UUID.randomUUID());
             Instant time = TIME.plusMillis(i);
             all.put(each, time);
             assertTrue(histories().swap(each, Optional.empty(), logins(3, Optional.of(time))));
         }
         assertTrue(histories().swap(account, Optional.empty(), logins(3, Optional.empty())));
-        Map<AccountId, Instant> visited = new HashMap<>();
-        histories().forEachLast(visited::put);
-        assertFalse(visited.containsKey(account));
-        all.forEach((each, time) -> assertEquals(time, visited.get(each)));
+        List<AccountId> asked = new ArrayList<>(all.keySet());
+        asked.addAll(List.of(account, new AccountId(UUID.randomUUID())));
+        assertEquals(all, histories().lastOf(asked));
     }
 
     @Test

@@ -56,7 +56,9 @@ final class OverloadCases {
         findings.note("best rate, commands a second", best);
         findings.atLeast(
                 "served during the overload, % of it", 100 * during.perSecond() / best, 80);
-        findings.atMost("served, % of the offered: else it was no overload", 100 * during.perSecond() / (3 * best), 90);
+        findings.atMost(
+                "served, % of the offered: else it was no overload",
+                100 * during.perSecond() / (3 * best), 90);
         load.noteFailures(during);
         load.judgeFailures("10 s later: refused or unanswered", after);
         findings.atLeast(

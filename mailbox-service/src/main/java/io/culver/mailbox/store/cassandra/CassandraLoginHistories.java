@@ -4,9 +4,10 @@ import io.culver.mailbox.store.LoginHistories;
 import io.culver.mailbox.store.StoredLogins;
 import io.culver.model.AccountId;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 
 /** Login histories in Cassandra. */
 final class CassandraLoginHistories implements LoginHistories {
@@ -32,7 +33,7 @@ final class CassandraLoginHistories implements LoginHistories {
     }
 
     @Override
-    public void forEachLast(BiConsumer<AccountId, Instant> visitor) {
-        table.forEachLast(visitor);
+    public Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+        return table.lastOf(accounts);
     }
 }

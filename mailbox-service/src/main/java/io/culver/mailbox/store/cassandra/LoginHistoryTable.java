@@ -7,9 +7,12 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.mailbox.store.StoredLogins;
 import io.culver.model.AccountId;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
 
 /**
  * Table {@code login_history}: one partition per account. Written conditionally only and read at
@@ -31,10 +34,11 @@ final class LoginHistoryTable {
             """;
     private static final String LIST =
             """
-            SELECT account_id, last_login FROM login_history
+            SELECT account_id, last_login FROM login_history WHERE account_id IN :accounts
             """;
 
-    private static final int PAGE_ROWS = 5_000;
+    /** Partitions of one statement. */
+    private static final int ACCOUNTS = 20;
 
     private final CqlClient client;
     private final PreparedStatement swap;
@@ -83,13 +87,22 @@ final class LoginHistoryTable {
         return client.conditionally(delete.bind().setUuid("account", account.value()));
     }
 
-    void forEachLast(BiConsumer<AccountId, Instant> visitor) {
-        client.scan(
-                list.bind().setPageSize(PAGE_ROWS),
-                row -> {
-                    var account = new AccountId(Columns.uuid(row, "account_id"));
-                    last(row).ifPresent(time -> visitor.accept(account, time));
-                });
+    Map<AccountId, Instant> lastOf(List<AccountId> accounts) {
+        List<BoundStatement> statements =
+                accounts.stream()
+                        .map(AccountId::value)
+                        .gather(Gatherers.windowFixed(ACCOUNTS))
+                        .map(ids ->
+                                list.bind()
+                                        .setList("accounts", ids, UUID.class)
+                                        .setIdempotent(true))
+                        .toList();
+        Map<AccountId, Instant> found = new HashMap<>();
+        for (Row row : client.all(statements)) {
+            last(row)
+                    .ifPresent(it -> found.put(new AccountId(Columns.uuid(row, "account_id")), it));
+        }
+        return found;
     }
 
     private static Optional<Instant> last(Row row) {

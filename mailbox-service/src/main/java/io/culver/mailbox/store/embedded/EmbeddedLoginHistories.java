@@ -6,10 +6,8 @@ import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.nio.ByteBuffer;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 
 /**
  * Login histories in RocksDB: the key is {@code account}, the value {@code version
@@ -18,7 +16,6 @@ import java.util.function.BiConsumer;
 final class EmbeddedLoginHistories implements LoginHistories {
     private static final int HEADER_BYTES = 16 + Long.BYTES;
     private static final long NEVER = Long.MIN_VALUE;
-    private static final int PAGE = 256;
 
     private final Database database;
     private final LockStripes locks = new LockStripes();
@@ -26,8 +23,6 @@ final class EmbeddedLoginHistories implements LoginHistories {
     EmbeddedLoginHistories(Database database) {
         this.database = database;
     }
-
-    private record Last(AccountId account, long milliseconds) {}
 
     @Override
     public Optional<StoredLogins> find(AccountId account) {
@@ -57,30 +52,6 @@ final class EmbeddedLoginHistories implements LoginHistories {
     @Override
     public void delete(AccountId account) {
         database.write(batch -> batch.delete(ColumnFamily.DEFAULT, key(account)));
-    }
-
-    @Override
-    public void forEachLast(BiConsumer<AccountId, Instant> visitor) {
-        byte[] from = SmallTable.LOGINS.first();
-        List<Last> page;
-        do {
-            page =
-                    database.scan(
-                            ColumnFamily.DEFAULT,
-                            from,
-                            SmallTable.LOGINS.last(),
-                            PAGE,
-                            (key, row) ->
-                                    new Last(
-                                            new AccountId(SmallTable.id(key)),
-                                            ByteBuffer.wrap(row).getLong(16)));
-            for (Last last : page) {
-                if (last.milliseconds() != NEVER) {
-                    visitor.accept(last.account(), Instant.ofEpochMilli(last.milliseconds()));
-                }
-                from = SmallTable.LOGINS.key(last.account().value(), (byte) 0);
-            }
-        } while (page.size() == PAGE);
     }
 
     private static StoredLogins decode(byte[] stored) {

@@ -3,12 +3,10 @@ package io.culver.mailbox.store.memory;
 import io.culver.mailbox.store.LoginHistories;
 import io.culver.mailbox.store.StoredLogins;
 import io.culver.model.AccountId;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.BiConsumer;
 
 /** Login histories in memory. */
 final class MemoryLoginHistories implements LoginHistories {
@@ -32,11 +30,5 @@ final class MemoryLoginHistories implements LoginHistories {
     @Override
     public synchronized void delete(AccountId account) {
         histories.remove(account);
-    }
-
-    @Override
-    public synchronized void forEachLast(BiConsumer<AccountId, Instant> visitor) {
-        histories.forEach(
-                (account, logins) -> logins.last().ifPresent(it -> visitor.accept(account, it)));
     }
 }
