@@ -145,7 +145,7 @@ class ScramLoginsTest {
     }
 
     @Test
-    void derivesKeysOfNewPasswordsWhileLoginsTakeAllThreads() throws InterruptedException {
+    void derivesKeysOfANewPasswordOnceALoginFreesItsCore() throws InterruptedException {
         var name = new LoginName("imported");
         AccountId account = rig.accounts.add(name, Secret.of("secret"));
         var mayEnd = new Semaphore(0);
@@ -157,9 +157,13 @@ class ScramLoginsTest {
                         }));
         eventually(mayEnd::hasQueuedThreads);
 
-        rig.scram.learn(rig.accounts.names().entry(name), Secret.of("secret"));
+        Thread learner =
+                Thread.startVirtualThread(() ->
+                        rig.scram.learn(rig.accounts.names().entry(name), Secret.of("secret")));
+        eventually(() -> learner.getState() == Thread.State.TIMED_WAITING);
         mayEnd.release();
         login.join();
+        learner.join();
 
         assertEquals(1, rig.further.stored().list(account).size());
     }
