@@ -8,6 +8,7 @@ import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.EarlierVersion;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
  * with UIDs, UIDVALIDITY and mod-sequences, and to operators with their history.
  */
 abstract class MovedAccountsContract {
-    private static final Path STORES = Path.of("src", "test", "past");
+    private static final Path STORES =
+            Path.of("src", "test", "past", EarlierVersion.FIRST.commit());
 
     @TempDir private Path folder;
 
