@@ -61,6 +61,11 @@ final class ContentColumns {
         return Integer.toUnsignedLong(uids[row]);
     }
 
+    /** No fewer than the ranges that the UIDs form: each missing UID may begin one. */
+    int mostRanges() {
+        return count() == 0 ? 0 : (int) Math.min(count(), uid(count() - 1) - uid(0) + 2 - count());
+    }
+
     /** Adds the UIDs range by range, as each SELECT needs them all. */
     void addUidsTo(UidSet.Builder set) {
         int first = 0;

@@ -85,7 +85,8 @@ public final class Messages {
     }
 
     public UidSet uids() {
-        UidSet.Builder uids = UidSet.builder();
+        UidSet.Builder uids =
+                UidSet.builder(segments.stream().mapToInt(it -> it.contents().mostRanges()).sum());
         segments.forEach(it -> it.contents().addUidsTo(uids));
         return uids.build();
     }
