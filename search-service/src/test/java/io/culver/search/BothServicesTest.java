@@ -409,13 +409,16 @@ class BothServicesTest {
 
     /**
      * Waits until the index contains all mail. The mailbox service waits for a slow index only
-     * briefly, then scans the mail itself.
+     * briefly, then scans the mail itself. Only a fuzzy key cannot be answered from recent
+     * messages.
      */
     private void awaitIndex() {
+        var fuzzy = new SearchCriteria.Fuzzy(new SearchCriteria.Body("any"));
         var request =
                 QueryRequest.newBuilder()
                         .setAccountId(IdCodec.encode(ANNE))
                         .setMinSeq(lastChange)
+                        .addCriteria(CriteriaCodec.encode(fuzzy))
                         .build();
         var _ = SearchGrpc.newBlockingStub(toSearch).withDeadlineAfter(LONG).query(request);
     }

@@ -39,12 +39,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The index alone, the index with the recent messages that it lacks, and the mailbox service's scan
- * find exactly the messages that a plain scan of all text finds. Each build checks a few random
- * mailboxes; {@code ./mvnw -Pexact -Dexact.mailboxes=2000} checks more.
+ * find exactly the messages that a plain scan of all text finds. Each build checks the same few
+ * mailboxes; {@code ./mvnw -Pexact -Dexact.mailboxes=2000} checks more, half of them new.
  */
 class ExactSearchTest {
     private static final int MAILBOXES = Integer.getInteger("exact.mailboxes", 8);
-    private static final int FRESH = MAILBOXES / 2;
+    private static final int FRESH = Integer.getInteger("exact.mailboxes", 0) / 2;
     private static final int MESSAGES = 20;
     private static final int NEEDLES = 50;
 

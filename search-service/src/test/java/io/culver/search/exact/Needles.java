@@ -12,7 +12,7 @@ final class Needles {
     private static final List<String> ODD =
             List.of(
                     "", " ", "*", "?", "\"", "\\", ".", ",", "\0", "\r\n", ". ", "e", "京", "🎉",
-                    "%", "-");
+                    "%", "-", "\u200b");
 
     private final RandomGenerator random;
     private final List<MailText.Field> fields = new ArrayList<>();

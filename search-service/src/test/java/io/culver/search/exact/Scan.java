@@ -43,7 +43,8 @@ final class Scan {
     }
 
     private static boolean inBody(MailText mail, String text) {
-        return text.isEmpty() || mail.body().stream().anyMatch(body -> contains(body, text));
+        return CaseFolding.fold(text).isEmpty()
+                || mail.body().stream().anyMatch(body -> contains(body, text));
     }
 
     private static boolean contains(String text, String part) {
