@@ -72,7 +72,23 @@ tests:
     input_series:
       - {series: 'culver_limit_hits_total{instance="a", limit="slow-store"}', values: '0+60x10'}
       - {series: 'culver_limit_hits_total{instance="b", limit="overload"}', values: '0+60x10'}
+      - {series: 'culver_limit_hits_total{instance="c", limit="hashing-wait"}', values: '0+60x10'}
+      - {series: 'imap_limit_hits_total{instance="d", limit="connections"}', values: '0+60x10'}
     alert_rule_test:
+      - alertname: CulverLoginsRefused
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: c, limit: hashing-wait}
+            exp_annotations:
+              summary: "c refuses logins: more passwords arrive than it can hash"
+              runbook: docs/repair.md#long-queues
+      - alertname: CulverFrontEndFull
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: d, limit: connections}
+            exp_annotations:
+              summary: "d refuses connections: its heap has no room for more"
+              runbook: docs/repair.md#limits
       - alertname: CulverStoreSlow
         eval_time: 5m
         exp_alerts:

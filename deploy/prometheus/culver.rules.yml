@@ -147,6 +147,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} refuses logins: more passwords arrive than it can hash"
           runbook: docs/repair.md#long-queues
+      - alert: CulverFrontEndFull
+        expr: >-
+          increase(imap_limit_hits_total{limit="connections"}[5m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} refuses connections: its heap has no room for more"
+          runbook: docs/repair.md#limits
       - alert: CulverNotificationsLate
         expr: >-
           culver_watch_lag_seconds_max > 5

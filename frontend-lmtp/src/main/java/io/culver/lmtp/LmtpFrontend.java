@@ -2,6 +2,7 @@ package io.culver.lmtp;
 
 import io.culver.lmtp.filter.FilteringDelivery;
 import io.culver.lmtp.grpc.GrpcMailStore;
+import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.netty.LmtpServer;
 import io.culver.lmtp.netty.Transport;
 import io.culver.lmtp.relay.Outbox;
@@ -18,6 +19,7 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
@@ -66,6 +68,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         config.hostName(),
                         config.maxMessage(),
                         config.directory(),
+                        new Semaphore(LmtpLimits.ALL_IN_MEMORY),
                         config.proxies(),
                         store,
                         deliveries,

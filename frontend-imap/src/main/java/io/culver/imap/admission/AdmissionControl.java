@@ -1,6 +1,7 @@
 package io.culver.imap.admission;
 
 import io.culver.imap.limits.ClientLimit;
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
@@ -42,6 +43,15 @@ public final class AdmissionControl {
     /** How many connections may be unauthenticated at the same time. */
     public int connectionsBeforeLogin() {
         return config.connectionsBeforeLogin();
+    }
+
+    /** Whether the heap has room for a connection beside these, also of a trusted client. */
+    public boolean hasRoomBeside(int connections) {
+        boolean has = connections < FrontendLimits.CONNECTIONS;
+        if (!has) {
+            hits.count(ClientLimit.CONNECTIONS);
+        }
+        return has;
     }
 
     /** Counts a new connection; returns whether the client may open it. */

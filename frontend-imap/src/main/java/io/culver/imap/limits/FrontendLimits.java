@@ -212,6 +212,9 @@ public final class FrontendLimits {
     /** Searches of a user at the same time: each may read all of the user's mail. */
     public static final int SEARCHES_PER_USER = 2;
 
+    /** All connections: an idle one takes 5 KiB, and they may have half of the heap. */
+    public static final int CONNECTIONS = HeapShare.OF_THIS_PROCESS.entries(50, 5 * 1024);
+
     /** Clients whose connections and users are counted: each takes up to 512 octets. */
     public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);
 

@@ -184,7 +184,7 @@ public final class ImapServer implements AutoCloseable {
     private void admit(
             Channel channel, InetSocketAddress from, boolean isImplicitTls, ServerContext served) {
         InetAddress client = from.getAddress();
-        if (!admission.mayConnect(client)) {
+        if (!admission.hasRoomBeside(connections.size()) || !admission.mayConnect(client)) {
             refuse(channel, isImplicitTls || !served.equals(context));
             return;
         }

@@ -55,6 +55,14 @@ class AdmissionControlTest {
     }
 
     @Test
+    void limitsAllConnectionsByTheHeap() {
+        int most = (int) (Runtime.getRuntime().maxMemory() / (10 * 1024));
+        assertTrue(admission.hasRoomBeside(most - 2));
+        assertFalse(admission.hasRoomBeside(most));
+        assertEquals(1, hits("connections"));
+    }
+
+    @Test
     void limitsConnectionsPerMinute() {
         for (int i = 0; i < 120; i++) {
             assertTrue(admission.mayConnect(HERE));

@@ -1,5 +1,6 @@
 package io.culver.lmtp.limits;
 
+import io.culver.model.HeapShare;
 import java.time.Duration;
 
 /** The bounds of LMTP sessions. */
@@ -32,6 +33,9 @@ public final class LmtpLimits {
 
     /** Octets of a message that are held in memory; the rest is in a file. */
     public static final int IN_MEMORY = 256 * 1024;
+
+    /** Those octets of all sessions. With their copies, they take up to 45 % of the heap. */
+    public static final int ALL_IN_MEMORY = HeapShare.OF_THIS_PROCESS.entries(15, 1);
 
     /** Octets that are received at once: most messages are shorter. */
     public static final int RECEIVED = 64 * 1024;

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,19 +32,23 @@ final class IncomingMessage implements Content, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(IncomingMessage.class);
 
     private final Path directory;
+    private final Semaphore memory;
     private final DataSize max;
     private final MessageDigest digest = sha256();
-    private final ByteArrayOutputStream first = new ByteArrayOutputStream();
+    private ByteArrayOutputStream first = new ByteArrayOutputStream();
     private byte[] beginning = new byte[0];
     private @Nullable FileChannel file;
     private long size;
+    private int permits;
     private Optional<Reply> refusal = Optional.empty();
 
     /**
      * @param directory where the file is created
+     * @param memory has a permit for each octet that all messages may have in memory
      * @param max the largest message that is accepted
      */
-    IncomingMessage(Path directory, DataSize max) {
+    IncomingMessage(Path directory, Semaphore memory, DataSize max) {
+        this.memory = memory;
         this.directory = directory;
         this.max = max;
     }
@@ -67,6 +72,11 @@ final class IncomingMessage implements Content, AutoCloseable {
         }
         digest.update(octets, 0, count);
         int inMemory = Math.min(count, LmtpLimits.IN_MEMORY - first.size());
+        if (!memory.tryAcquire(inMemory)) {
+            refuse(new Reply(452, "4.3.1", "Too many messages at once; retry in 10 seconds"));
+            return;
+        }
+        permits += inMemory;
         first.write(octets, 0, inMemory);
         if (inMemory < count) {
             writeToFile(ByteBuffer.wrap(octets, inMemory, count - inMemory));
@@ -94,12 +104,13 @@ final class IncomingMessage implements Content, AutoCloseable {
 
     private void refuse(Reply reply) {
         refusal = Optional.of(refusal.orElse(reply));
+        first = new ByteArrayOutputStream();
         close();
     }
 
     /**
      * Ends the message, and returns its SHA-256. Fails with {@link RefusedException} if the message
-     * was too large or could not be written.
+     * was too large or could not be kept.
      */
     byte[] end() {
         refusal.ifPresent(reply -> {
@@ -155,6 +166,8 @@ final class IncomingMessage implements Content, AutoCloseable {
 
     @Override
     public void close() {
+        memory.release(permits);
+        permits = 0;
         FileChannel open = file;
         file = null;
         if (open != null) {

@@ -295,7 +295,7 @@ public final class LmtpSession {
     }
 
     private IncomingMessage newMessage() {
-        return new IncomingMessage(context.directory(), context.maxMessage());
+        return new IncomingMessage(context.directory(), context.memory(), context.maxMessage());
     }
 
     /** The octets follow the command even if it is refused. RFC 3030 §2 */

@@ -7,6 +7,7 @@ import io.culver.model.OpId;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * @param server the name that this server gives itself
  * @param maxMessage the largest message that is accepted
  * @param directory for messages that do not fit in memory
+ * @param memory has a permit for each octet of messages that may be in memory
  * @param proxies networks whose clients may report other clients by XCLIENT
  * @param ids supplies unique ids
  */
@@ -22,6 +24,7 @@ public record SessionContext(
         String server,
         DataSize maxMessage,
         Path directory,
+        Semaphore memory,
         List<Network> proxies,
         MailStore store,
         Deliveries deliveries,

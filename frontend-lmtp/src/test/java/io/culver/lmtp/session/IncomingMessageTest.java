@@ -1,20 +1,50 @@
 package io.culver.lmtp.session;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.file.PrivateFiles;
 import io.culver.lmtp.limits.LmtpLimits;
+import io.culver.lmtp.protocol.RefusedException;
 import io.culver.model.DataSize;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message can be read in pieces and as a stream, whether or not a part of it is in a file. */
 class IncomingMessageTest {
+    private final Semaphore memory = new Semaphore(2 * LmtpLimits.IN_MEMORY);
+
+    private IncomingMessage begin(Path directory) {
+        return new IncomingMessage(directory, memory, DataSize.ofMebibytes(1));
+    }
+
+    @Test
+    void isRefusedForATimeWhileOthersFillTheMemory(@TempDir Path directory) {
+        byte[] octets = new byte[LmtpLimits.IN_MEMORY];
+        try (var whole = begin(directory);
+                var half = begin(directory);
+                var late = begin(directory)) {
+            whole.write(octets, octets.length);
+            half.write(octets, octets.length / 2);
+            late.write(octets, octets.length / 2);
+            late.write(octets, 1);
+
+            assertEquals(452, assertThrows(RefusedException.class, late::end).reply().code());
+            half.write(octets, octets.length / 2);
+            var _ = half.end();
+            assertEquals(octets.length, half.beginning().length);
+        }
+        assertEquals(2 * LmtpLimits.IN_MEMORY, memory.availablePermits());
+    }
+
     @ParameterizedTest
     @ValueSource(
             ints = {0, 1, LmtpLimits.IN_MEMORY, LmtpLimits.IN_MEMORY + 1, 3 * LmtpLimits.IN_MEMORY})
@@ -22,7 +52,7 @@ class IncomingMessageTest {
         byte[] octets = new byte[size];
         new Random(size).nextBytes(octets);
         var directories = PrivateFiles.createDirectories(directory.resolve("incoming"));
-        try (var message = new IncomingMessage(directories, DataSize.ofMebibytes(1))) {
+        try (var message = begin(directories)) {
             message.write(octets, size);
             var _ = message.end();
 

@@ -303,6 +303,9 @@ public final class MailboxLimits {
     /** How long another node may take to load and sweep an account. */
     public static final Duration SWEEP_CALL = Duration.ofMinutes(2);
 
+    /** Accounts that a node counts before it estimates the size of its share. */
+    public static final int SWEEP_SAMPLE = 5_000;
+
     /** Accounts after which a round of sweeping logs its progress. */
     public static final int SWEEP_REPORT = 10_000;
 

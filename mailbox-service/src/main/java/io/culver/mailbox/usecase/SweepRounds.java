@@ -181,16 +181,30 @@ public final class SweepRounds {
         }
     }
 
-    /** Lists the slices that are new to this node, as it may sweep them only hours later. */
+    /**
+     * Lists the slices that are new to this node, as it may sweep them only hours later. Of a large
+     * directory it lists a sample, and estimates the rest until that is swept.
+     */
     private void countAccounts(SweepShare share) {
         List<DirectorySlice> own = DirectorySlice.ALL.stream().filter(share.slices()).toList();
-        own.stream().filter(it -> !sizes.containsKey(it)).forEach(it -> list(it, _ -> {}));
-        long count = own.stream().mapToLong(it -> sizes.getOrDefault(it, 0L)).sum();
+        for (DirectorySlice slice : own) {
+            if (!sizes.containsKey(slice) && listed() < MailboxLimits.SWEEP_SAMPLE) {
+                list(slice, _ -> {});
+            }
+        }
+        long unlisted = own.stream().filter(it -> !sizes.containsKey(it)).count();
+        long count =
+                own.stream().mapToLong(it -> sizes.getOrDefault(it, 0L)).sum()
+                        + unlisted * listed() / Math.max(1, sizes.size());
         if (accounts.isEmpty()) {
             accounts = Optional.of(new AtomicLong(count));
             Gauge.builder("culver_accounts", accounts.get(), AtomicLong::get).register(meters);
         }
         accounts.get().set(count);
+    }
+
+    private long listed() {
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
     }
 
     /** Visits the accounts of a slice, counts them, and checks their names. */

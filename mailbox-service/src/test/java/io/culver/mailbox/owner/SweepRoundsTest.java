@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.store.AccountLog;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -153,6 +155,26 @@ class SweepRoundsTest {
         assertEquals(
                 Collections.frequency(headsRead, BROKEN), count("culver_sweeper_failures_total"));
         assertEquals(1, count("culver_sweeper_rounds_total"));
+    }
+
+    @Test
+    void estimatesALargeShare() {
+        var random = new Random(1);
+        for (int i = ACCOUNTS.size(); i < 30_000; i++) {
+            var id = new AccountId(new UUID(random.nextLong(), random.nextLong()));
+            rig.store().directory().add(new DirectoryEntry(login(id), id, new PasswordHash("$x$")));
+        }
+        List<Double> counts = new ArrayList<>();
+        onPause =
+                () ->
+                        rig.meters()
+                                .find("culver_accounts")
+                                .gauges()
+                                .forEach(it -> counts.add(it.value()));
+        runUntil(INTERVAL, () -> !counts.isEmpty());
+
+        assertEquals(30_000, counts.getFirst(), 2_000);
+        assertNotEquals(30_000, counts.getFirst(), "all were listed");
     }
 
     /** Without the count, there would seem to be no accounts for hours after each start. */

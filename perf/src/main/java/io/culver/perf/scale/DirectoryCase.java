@@ -10,13 +10,16 @@ import java.util.List;
 
 /**
  * What a large directory costs in the background. Five minutes after their start, mailbox nodes
- * count their shares once, and begin to sweep. A quick run does not wait for that.
+ * count a sample of their shares, and begin to sweep. A quick run does not wait for that.
  */
 final class DirectoryCase {
     private static final int INDEXES = 10;
 
-    /** One count, and less than a tenth of a round: that of 20 minutes is caught up at first. */
-    private static final double READS_OF_ROW = 1.1;
+    /** The part of a round that the case sees at most: that of 20 minutes is caught up at first. */
+    private static final double PART_OF_ROUND = 0.1;
+
+    /** A node that starts counts 5,000 accounts, and finishes that slice. */
+    private static final int COUNTED = 7_000;
 
     private DirectoryCase() {}
 
@@ -54,12 +57,13 @@ final class DirectoryCase {
         for (Directory one : both) {
             CulverCluster cluster = one.cluster;
             double rows = (double) cluster.proxy().traffic().of("login").rows() / one.accounts;
+            int counted = Math.min(one.accounts, COUNTED * cluster.mailboxes().size());
             findings.atLeast(
                     one.name() + "swept", cluster.count("culver_sweeper_accounts_total"), 1);
             findings.atMost(
                     one.name() + "reads of each row by " + cluster.mailboxes().size() + " nodes",
                     rows,
-                    READS_OF_ROW + 100.0 / one.accounts); // and the logins of this case
+                    PART_OF_ROUND + (counted + 100.0) / one.accounts); // and this case's logins
         }
     }
 

@@ -39,7 +39,11 @@ public enum ScaleCase {
     SLOW_STORE("Cassandra answers after 5 s", Kind.UPSET, UpsetCases::slowStore),
     RECONNECT(
             "a front end is killed, and all reconnect at once", Kind.UPSET, UpsetCases::reconnect),
-    FLAPPING("a mailbox node comes and goes every ten seconds", Kind.UPSET, UpsetCases::flapping);
+    FLAPPING("a mailbox node comes and goes every ten seconds", Kind.UPSET, UpsetCases::flapping),
+    SMALL_HEAP(
+            "heaps are too small for an account and for the clients",
+            Kind.UPSET,
+            SmallHeapCase::run);
 
     private enum Kind {
         /** May run beside a case that rests. */
