@@ -135,9 +135,6 @@ final class NodeCases {
             for (ClusterNode node : cluster.mailboxes()) {
                 node.cap(cores);
             }
-            if (!trial.options().isQuick()) {
-                var _ = load.best(); // the first climb lets the compilers work
-            }
             best = load.best();
         }
         trial.end(cluster);

@@ -38,9 +38,6 @@ final class OverloadCases {
             cluster.mailboxes().getFirst().cap(cores);
             findings.note("cores of the mailbox node", cores);
         }
-        if (!trial.options().isQuick()) {
-            var _ = load.best(); // the first climb lets the compilers work
-        }
         double best = load.best();
         load.day().pause();
         Figures usual = load.usual(best / 3);
@@ -57,8 +54,8 @@ final class OverloadCases {
         findings.atLeast(
                 "served during the overload, % of it", 100 * during.perSecond() / best, 80);
         findings.atMost(
-                "served, % of the offered: else it was no overload",
-                100 * during.perSecond() / (3 * best), 90);
+                "served, % of the offered: else its best was higher",
+                100 * during.perSecond() / (3 * best), 45);
         load.noteFailures(during);
         load.judgeFailures("10 s later: refused or unanswered", after);
         findings.atLeast(

@@ -137,8 +137,16 @@ final class TrialLoad implements AutoCloseable {
         return measure("the usual load", trial.seconds(12, 4));
     }
 
-    /** Raises the rate until much of it is not served, and returns the highest rate served. */
+    /**
+     * Returns the highest rate that is served. The first climb may end early, as compilers work.
+     */
     double best() throws InterruptedException {
+        double first = climb();
+        return trial.options().isQuick() ? first : Math.max(first, climb());
+    }
+
+    /** Raises the rate until less than half of it is served. */
+    private double climb() throws InterruptedException {
         day.patience(Duration.ofSeconds(2));
         pace(FIRST_RATE);
         double best = measure("warming up", Duration.ofSeconds(15)).perSecond();
@@ -150,7 +158,7 @@ final class TrialLoad implements AutoCloseable {
             double served =
                     measure(Math.round(rate) + " a second", trial.seconds(4, 2)).perSecond();
             best = Math.max(best, served);
-            if (best < rate / 1.5) {
+            if (best < rate / 2) {
                 return best;
             }
         }
