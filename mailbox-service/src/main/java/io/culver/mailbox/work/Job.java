@@ -121,7 +121,7 @@ public final class Job {
 
     private void endReading(long octets) {
         if (reads()) {
-            share.reading().end(octets, System.nanoTime());
+            share.endReading(octets);
         }
     }
 }

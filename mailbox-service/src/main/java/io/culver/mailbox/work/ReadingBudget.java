@@ -28,9 +28,12 @@ final class ReadingBudget {
         waiting += steps;
     }
 
-    /** How long a step that waits must at least wait still. */
+    /** How long a step that waits must wait still, unless another one ends. */
     synchronized long delay(long now) {
         advance(now);
+        if (running >= WorkLimits.READING_STEPS * Math.ceil(rate)) {
+            return Long.MAX_VALUE;
+        }
         return overlaps() && balance < 0 ? (long) Math.ceil(-balance / rate) : 0;
     }
 
