@@ -70,7 +70,6 @@ final class DirectoryCase {
     private static Directory prepare(Trial trial, int accounts) throws Exception {
         int nodes = trial.size(trial.options().nodes(), 1);
         CulverCluster cluster = trial.cluster(new CulverCluster.Size(nodes, 1, 1, 0));
-        cluster.set("mailbox.swept-accounts-per-second", 10);
         cluster.start();
         Accounts.add(cluster, Accounts.logins(INDEXES));
         trial.forEach("making indexes", INDEXES, it -> index(Accounts.login(it), cluster));
@@ -89,6 +88,13 @@ final class DirectoryCase {
         search.awaitLog("Search index of a deleted account deleted");
         CqlTraffic check = trial.awaitSilence(cluster).since(before);
         search.kill();
+        if (!trial.options().isQuick()) {
+            for (ClusterNode node : cluster.mailboxes()) {
+                node.kill();
+                node.set("mailbox.swept-accounts-per-second", 10);
+                node.start();
+            }
+        }
         return new Directory(cluster, accounts, check.total());
     }
 

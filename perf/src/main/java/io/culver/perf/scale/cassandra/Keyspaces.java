@@ -53,6 +53,7 @@ public final class Keyspaces implements AutoCloseable {
                 session.prepare(
                         "INSERT INTO %s.login (login, account_id, password_hash) VALUES (?, ?, ?)"
                                 .formatted(keyspace));
+        session.execute("ALTER KEYSPACE " + keyspace + " WITH durable_writes = false"); // for speed
         for (int first = 0; first < count; first += BATCH_ROWS) {
             var batch = BatchStatement.builder(BatchType.UNLOGGED);
             for (int i = first; i < Math.min(count, first + BATCH_ROWS); i++) {
@@ -61,6 +62,7 @@ public final class Keyspaces implements AutoCloseable {
             }
             session.execute(batch.build());
         }
+        session.execute("ALTER KEYSPACE " + keyspace + " WITH durable_writes = true");
     }
 
     /** The stored hash of an account's password. */
