@@ -13,8 +13,8 @@ import io.culver.model.SearchCriteria;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.copy.MemoryCopies;
 import io.culver.search.ingest.MemoryFeed;
+import io.culver.testkit.LiveHeap;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import javax.management.JMException;
-import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -55,11 +54,11 @@ class NodeBoundsTest {
                 assertEquals(List.of(1L), node.find(account(i), GREEN, first));
                 heads.add(feed.append(account(i), large));
             }
-            long before = liveOctets();
+            long before = LiveHeap.octets();
             for (int i = 0; i < accounts; i++) {
                 assertEquals(List.of(1L, 2L), node.find(account(i), GREEN, heads.get(i)));
             }
-            long grown = liveOctets() - before;
+            long grown = LiveHeap.octets() - before;
             long estimate = node.metric("search_open_indexes_heap_bytes");
             String figures = "estimated " + estimate + ", grown by " + grown;
             assertEquals(accounts, node.metric("search_indexed_messages_total"));
@@ -77,11 +76,11 @@ class NodeBoundsTest {
         }
         try (var node = new SearchRig(config, feed, copies)) {
             assertEquals(List.of(1L), node.find(account(0), GREEN, heads.getFirst()));
-            long before = liveOctets();
+            long before = LiveHeap.octets();
             for (int i = 1; i < heads.size(); i++) {
                 assertEquals(List.of(1L), node.find(account(i), GREEN, heads.get(i)));
             }
-            long grown = liveOctets() - before;
+            long grown = LiveHeap.octets() - before;
             long estimate = node.metric("search_open_indexes_heap_bytes");
             assertTrue(grown <= estimate, "estimated " + estimate + ", grown by " + grown);
         }
@@ -127,23 +126,6 @@ class NodeBoundsTest {
         random.longs(count, 0, 1L << 45)
                 .forEach(it -> text.append(' ').append(Long.toString(it, 36)));
         return text.toString();
-    }
-
-    /** Unlike the heap's usage, the histogram has no garbage that a collection leaves behind. */
-    private static long liveOctets() throws JMException {
-        Object histogram =
-                ManagementFactory.getPlatformMBeanServer()
-                        .invoke(
-                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                                "gcClassHistogram",
-                                new Object[] {new String[0]},
-                                new String[] {String[].class.getName()});
-        return histogram
-                .toString()
-                .lines()
-                .filter(it -> it.contains(":") && !it.contains("jdk.internal.vm.Filler"))
-                .mapToLong(it -> Long.parseLong(it.strip().split(" +", -1)[2]))
-                .sum();
     }
 
     private static boolean run(String... command) throws InterruptedException {

@@ -14,6 +14,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
@@ -71,6 +72,10 @@ public final class CheckedStorms implements Storms {
             implements Running {
         @Override
         public long acknowledged() {
+            if (work.state() == Future.State.FAILED) {
+                throw new IllegalStateException(
+                        "the storm failed: " + work.exceptionNow(), work.exceptionNow());
+            }
             return history.stream().filter(Event::isOk).count();
         }
 

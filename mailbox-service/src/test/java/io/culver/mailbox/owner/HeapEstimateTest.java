@@ -13,7 +13,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.testkit.Eventually;
-import java.lang.management.ManagementFactory;
+import io.culver.testkit.LiveHeap;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,6 @@ import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import javax.management.JMException;
-import javax.management.ObjectName;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -100,33 +99,16 @@ class HeapEstimateTest {
     private static void assertCovered(String state, List<AccountOwner> owners) throws JMException {
         long estimate = owners.stream().mapToLong(AccountOwner::weight).sum();
         var first = new WeakReference<>(owners.getFirst());
-        long with = liveOctets();
+        long with = LiveHeap.octets();
         owners.clear();
         Eventually.eventually(() -> {
             System.gc();
             return first.refersTo(null);
         });
-        long real = with - liveOctets();
+        long real = with - LiveHeap.octets();
         assertTrue(
                 estimate >= real && estimate <= HIGHEST_FACTOR * real,
                 "%s: estimated %d octets, measured %d".formatted(state, estimate, real));
-    }
-
-    /** Unlike the heap's usage, the histogram has no garbage that a collection leaves behind. */
-    private static long liveOctets() throws JMException {
-        Object histogram =
-                ManagementFactory.getPlatformMBeanServer()
-                        .invoke(
-                                new ObjectName("com.sun.management:type=DiagnosticCommand"),
-                                "gcClassHistogram",
-                                new Object[] {new String[0]},
-                                new String[] {String[].class.getName()});
-        return histogram
-                .toString()
-                .lines()
-                .filter(it -> it.contains(":") && !it.contains("jdk.internal.vm.Filler"))
-                .mapToLong(it -> Long.parseLong(it.strip().split(" +", -1)[2]))
-                .sum();
     }
 
     private static MailboxId fill(OwnerRig rig, AccountOwner owner, int messages) {

@@ -36,7 +36,7 @@ final class TrialStorm {
                         .findFirst()
                         .orElseThrow(
                                 () -> new IllegalStateException("the module faults is missing"));
-        Accounts.add(cluster, storms.users());
+        Accounts.addHashed(trial, cluster, storms.users()); // the first version knows no digests
         Storms.Running running = storms.begin(cluster.imap(), Accounts.PASSWORD, push);
         trial.own(running::stop);
         return new TrialStorm(trial, running);
