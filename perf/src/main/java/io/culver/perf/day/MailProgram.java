@@ -36,6 +36,9 @@ final class MailProgram implements Worker {
             } catch (Setback e) {
                 connection.met(e);
                 if (!e.endedConnection()) {
+                    if (task.command() == Command.SELECT) {
+                        connection.close(); // no mailbox is selected now. RFC 9051 §6.3.2
+                    }
                     return;
                 }
             }

@@ -8,6 +8,7 @@ import java.time.Duration;
 /** Something goes wrong under load. Commands may be refused, but nothing is lost, and it ends. */
 final class UpsetCases {
     private static final Duration SLOW = Duration.ofSeconds(5);
+    private static final String SLOW_HITS = "culver_limit_hits_total{limit=\"slow-store\"}";
     private static final Duration STAY = Duration.ofSeconds(10);
 
     private UpsetCases() {}
@@ -42,6 +43,7 @@ final class UpsetCases {
                     cluster.proxy().delay(SLOW);
                     trial.pass("Cassandra answers after 5 s", trial.seconds(40, 15));
                     cluster.proxy().delay(trial.options().delay());
+                    trial.findings().atLeast("counted for the alarm", cluster.count(SLOW_HITS), 1);
                 });
     }
 
