@@ -212,8 +212,12 @@ public final class FrontendLimits {
     /** Searches of a user at the same time: each may read all of the user's mail. */
     public static final int SEARCHES_PER_USER = 2;
 
-    /** All connections: an idle one takes 5 KiB, and they may have half of the heap. */
-    public static final int CONNECTIONS = HeapShare.OF_THIS_PROCESS.entries(50, 5 * 1024);
+    /**
+     * All connections. An idle one takes 5 KiB; they may have half of the heap, but for the 24 MiB
+     * that a front end needs without any.
+     */
+    public static final int CONNECTIONS =
+            Math.max(1_000, HeapShare.OF_THIS_PROCESS.entries(50, 5 * 1024) - 24 * 1024 / 5);
 
     /** Clients whose connections and users are counted: each takes up to 512 octets. */
     public static final int REMEMBERED_CLIENTS = HeapShare.OF_THIS_PROCESS.entries(1, 512);

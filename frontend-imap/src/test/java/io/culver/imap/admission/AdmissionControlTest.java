@@ -56,9 +56,9 @@ class AdmissionControlTest {
 
     @Test
     void limitsAllConnectionsByTheHeap() {
-        int most = (int) (Runtime.getRuntime().maxMemory() / (10 * 1024));
-        assertTrue(admission.hasRoomBeside(most - 2));
-        assertFalse(admission.hasRoomBeside(most));
+        int most = (int) ((Runtime.getRuntime().maxMemory() - (48 << 20)) / (10 * 1024));
+        assertTrue(admission.hasRoomBeside(most - 3));
+        assertFalse(admission.hasRoomBeside(most + 3));
         assertEquals(1, hits("connections"));
     }
 
