@@ -4,11 +4,14 @@ import io.culver.perf.day.Figures;
 import io.culver.perf.day.People;
 import io.culver.perf.report.LinePlot;
 import io.culver.perf.server.ClusterNode;
+import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverCluster;
 import io.culver.perf.server.ProcessorCap;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -56,14 +59,29 @@ final class NodeCases {
         for (int nodes : sizes) {
             CulverCluster cluster = trial.cluster(new CulverCluster.Size(nodes, 0, nodes, 1));
             cluster.set("warm-up", false);
+            if (trial.options().checkout().isEmpty()) {
+                cluster.mailboxes().forEach(it -> ChangeCases.joinFast(trial, it));
+            }
             cluster.start();
+            for (ClusterNode node : cluster.mailboxes()) {
+                ChangeCases.awaitShare(trial, node);
+            }
             int accounts = Math.max(1, trial.accounts(160, 40) * nodes / sizes.getLast());
             try (TrialLoad load = TrialLoad.connect(trial, cluster, accounts)) {
                 load.pace(RATE_OF_NODE * nodes);
                 trial.pass(name(nodes) + ": warming up", trial.seconds(12, 6));
                 Cost before = Cost.of(cluster);
+                CqlTraffic traffic = cluster.proxy().traffic();
+                Map<String, Long> calls = calls(cluster);
                 Figures figures = load.measure(name(nodes), trial.seconds(30, 20));
                 costs.add(Cost.of(cluster).forEach(figures.all().count(), before));
+                Map<String, Long> added = calls(cluster);
+                added.replaceAll((method, count) -> count - calls.getOrDefault(method, 0L));
+                added.values().removeIf(it -> it == 0);
+                String of = " of " + figures.all().count() + " commands";
+                String statements = cluster.proxy().traffic().since(traffic).text();
+                trial.findings().note(name(nodes) + ": statements" + of, statements);
+                trial.findings().note(name(nodes) + ": calls" + of, added.toString());
                 load.judgeFailures(name(nodes) + ": refused or unanswered", figures);
             }
             trial.end(cluster);
@@ -73,6 +91,16 @@ final class NodeCases {
         compare(trial, "calls", costs, Cost::calls, 10, plot);
         compare(trial, "ms of mailbox nodes' processors", costs, Cost::millis, 25, plot);
         trial.findings().add(plot);
+    }
+
+    private static Map<String, Long> calls(CulverCluster cluster) throws IOException {
+        Map<String, Long> calls = new TreeMap<>();
+        for (ClusterNode node : cluster.mailboxes()) {
+            node.metrics()
+                    .sums("rpc_seconds_count", "method")
+                    .forEach((method, count) -> calls.merge(method, count.longValue(), Long::sum));
+        }
+        return calls;
     }
 
     private static void compare(

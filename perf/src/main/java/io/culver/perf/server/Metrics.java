@@ -57,6 +57,18 @@ public record Metrics(Map<String, Double> series) {
                 .sum();
     }
 
+    /** The sums for each value of a label. */
+    public Map<String, Double> sums(String name, String label) {
+        Map<String, Double> sums = new HashMap<>();
+        series.forEach((labeled, value) -> {
+            if (isOf(name, labeled)) {
+                String key = labeled.replaceFirst(".*[{,]" + label + "=\"([^\"]*).*", "$1");
+                sums.merge(key, value, Double::sum);
+            }
+        });
+        return sums;
+    }
+
     Metrics plus(Metrics other) {
         Map<String, Double> sums = new HashMap<>(series);
         other.series.forEach((name, value) -> sums.merge(name, value, Double::sum));
