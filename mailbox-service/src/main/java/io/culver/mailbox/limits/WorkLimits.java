@@ -28,9 +28,6 @@ public final class WorkLimits {
     /** The cores of a node that earn an account one second of reading each second. */
     public static final int CORES_PER_READER = 8;
 
-    /** Steps of reading at once, for each such second: or all that was saved is spent at once. */
-    public static final int READING_STEPS = 2;
-
     /** Reading that an account can save up. */
     public static final Duration READING_BURST = Duration.ofSeconds(1);
 

@@ -121,7 +121,7 @@ public final class Job {
 
     private void endReading(long octets) {
         if (reads()) {
-            share.endReading(octets);
+            share.reading().end(octets, System.nanoTime());
         }
     }
 }

@@ -28,12 +28,9 @@ final class ReadingBudget {
         waiting += steps;
     }
 
-    /** How long a step that waits must wait still, unless another one ends. */
+    /** How long a step that waits must at least wait still. */
     synchronized long delay(long now) {
         advance(now);
-        if (running >= WorkLimits.READING_STEPS * Math.ceil(rate)) {
-            return Long.MAX_VALUE;
-        }
         return overlaps() && balance < 0 ? (long) Math.ceil(-balance / rate) : 0;
     }
 

@@ -6,7 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.jspecify.annotations.Nullable;
 
 /** What one account, or all background work, may take of a node. Thread-safe. */
 final class Share {
@@ -16,9 +15,6 @@ final class Share {
 
     /** Held by the step that begins to read next. */
     private final ReentrantLock next = new ReentrantLock(true);
-
-    /** The thread of that step, while it pauses. */
-    private volatile @Nullable Thread pausing;
 
     Share(int count, double readingRate) {
         this.count = count;
@@ -67,17 +63,10 @@ final class Share {
         }
     }
 
-    /** Ends a step of reading that has produced this many octets. */
-    void endReading(long octets) {
-        reading.end(octets, System.nanoTime());
-        LockSupport.unpark(pausing);
-    }
-
     private long pause(long patience, BooleanSupplier applies) {
         long limit = Math.min(patience, WorkLimits.READING_DEBT.toNanos());
         long since = System.nanoTime();
         long paused = 0;
-        pausing = Thread.currentThread();
         while (applies.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
             long delay = Math.min(reading.delay(since + paused), limit - paused);
             if (delay <= 0) {
@@ -86,7 +75,6 @@ final class Share {
             LockSupport.parkNanos(delay);
             paused = System.nanoTime() - since;
         }
-        pausing = null;
         return paused;
     }
 }

@@ -132,20 +132,6 @@ class WorkloadTest {
     }
 
     @Test
-    void aFullBudgetIsSpentByTwoStepsAtATime() {
-        var budget = new ReadingBudget(0.25, 0);
-        budget.countWaiting(48, 0);
-        budget.begin(0);
-        assertEquals(0, budget.delay(0));
-        budget.begin(0);
-        assertEquals(Long.MAX_VALUE, budget.delay(0));
-
-        budget.end(0, 0);
-
-        assertEquals(0, budget.delay(0));
-    }
-
-    @Test
     void overlappingReadsGetTheirRateAndASingleOneIsFree() {
         var budget = new ReadingBudget(0.25, 0);
         budget.begin(0);
