@@ -17,7 +17,10 @@ import java.util.stream.IntStream;
 
 /** Clusters of 1, 2, 4 and more mailbox nodes, each with as many front ends. */
 final class NodeCases {
-    private static final int RATE_OF_NODE = 50;
+    /**
+     * What the machine serves for all nodes. Beyond it, deliveries would displace other commands.
+     */
+    private static final int RATE_OF_NODE = Trial.isLargeMachine() ? 50 : 15;
 
     /** Four nodes serve 3.5 times as much as one. */
     private static final double EFFICIENCY = 0.875;
@@ -82,6 +85,11 @@ final class NodeCases {
                 String statements = cluster.proxy().traffic().since(traffic).text();
                 trial.findings().note(name(nodes) + ": statements" + of, statements);
                 trial.findings().note(name(nodes) + ": calls" + of, added.toString());
+                trial.findings()
+                        .atLeast(
+                                name(nodes) + ": served, % of the offered",
+                                100 * figures.perSecond() / (RATE_OF_NODE * nodes),
+                                85);
                 load.judgeFailures(name(nodes) + ": refused or unanswered", figures);
             }
             trial.end(cluster);
