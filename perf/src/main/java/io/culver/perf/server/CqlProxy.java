@@ -127,6 +127,8 @@ public final class CqlProxy implements AutoCloseable {
         }
 
         private void request(CqlFrame frame) {
+            // Read before the request is counted: who has seen the count may change the delay.
+            Duration hold = delay;
             frame.statement()
                     .flatMap(this::table)
                     .ifPresent(table -> {
@@ -135,10 +137,10 @@ public final class CqlProxy implements AutoCloseable {
                             counts.merge(table, new Count(1, 0, 0), Count::plus);
                         }
                     });
-            if (delay.isZero()) {
+            if (hold.isZero()) {
                 send(frame);
             } else {
-                var _ = later.schedule(() -> send(frame), delay.toNanos(), TimeUnit.NANOSECONDS);
+                var _ = later.schedule(() -> send(frame), hold.toNanos(), TimeUnit.NANOSECONDS);
             }
         }
 
