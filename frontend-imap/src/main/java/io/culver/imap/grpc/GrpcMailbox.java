@@ -101,24 +101,22 @@ final class GrpcMailbox implements OpenMailbox {
      */
     GrpcMailbox(
             GrpcAccount account,
-            AccountView view,
+            AccountCalls service,
             OpenResponse opened,
             boolean claimsRecent,
-            Channel channel,
-            Calls calls,
             SharedChanges changes,
             Function<MailboxName, GrpcAccount> accounts) {
         this.account = account;
-        this.view = view;
+        this.view = service.view();
         this.accounts = accounts;
-        this.accountId = IdCodec.encode(view.use());
+        this.accountId = service.id();
         this.rights = MailboxCodec.rights(opened.getRights());
         MailboxSnapshot stored = MailboxCodec.decode(opened.getSnapshot());
         this.snapshot = view.show(stored);
         this.mailbox = stored.status().id();
         this.claimsRecent = claimsRecent;
-        this.channel = channel;
-        this.calls = calls;
+        this.channel = service.channel();
+        this.calls = service.calls();
         this.changes = changes;
         this.searches = new GrpcSearch(accountId, mailbox, channel, calls, this::advance);
         this.seen = snapshot.at();
@@ -338,17 +336,34 @@ final class GrpcMailbox implements OpenMailbox {
         return result;
     }
 
-    private CopyAcrossAccounts across(GrpcAccount other, MailboxName target) {
-        return new CopyAcrossAccounts(
-                this, () -> other.append(target), () -> other.open(target, false));
+    /** Empty if the target is in the account of this mailbox. */
+    private Optional<CopyAcrossAccounts> across(MailboxName target) {
+        GrpcAccount other = accounts.apply(target);
+        return other.id().equals(account.id())
+                ? Optional.empty()
+                : Optional.of(
+                        new CopyAcrossAccounts(
+                                this, () -> other.append(target), () -> other.open(target, false)));
     }
 
     @Override
     public CopyResult copy(UidSet uids, MailboxName target) {
-        GrpcAccount other = accounts.apply(target);
-        if (!other.id().equals(account.id())) {
-            return across(other, target).copy(uids);
-        }
+        return across(target)
+                .map(it -> it.copy(uids))
+                .orElseGet(() -> transfer(uids, target, it -> ResultCodec.decode(stub().copy(it))));
+    }
+
+    @Override
+    public CopyResult move(UidSet uids, MailboxName target) {
+        return across(target)
+                .map(it -> it.move(uids))
+                .orElseGet(() ->
+                        transfer(uids, target, it -> ResultCodec.decode(stub().move(asMove(it)))));
+    }
+
+    /** COPY or MOVE within the account. */
+    private CopyResult transfer(
+            UidSet uids, MailboxName target, Function<CopyRequest, CopyResult> call) {
         var request =
                 CopyRequest.newBuilder()
                         .setAccountId(accountId)
@@ -358,39 +373,28 @@ final class GrpcMailbox implements OpenMailbox {
         CopyResult result =
                 calls.change(
                         request,
-                        it -> ResultCodec.decode(stub().copy(it.build())),
-                        copied -> !copied.targetUids().isEmpty());
+                        it -> call.apply(it.build()),
+                        done -> !done.targetUids().isEmpty());
         advance(result.modSeq());
         return result;
     }
 
-    @Override
-    public CopyResult move(UidSet uids, MailboxName target) {
-        GrpcAccount other = accounts.apply(target);
-        if (!other.id().equals(account.id())) {
-            return across(other, target).move(uids);
-        }
-        var request =
-                MoveRequest.newBuilder()
-                        .setAccountId(accountId)
-                        .setMailboxId(mailbox.value())
-                        .setUids(UidSetCodec.encode(uids))
-                        .setTarget(view.toStored(target).value());
-        CopyResult result =
-                calls.change(
-                        request,
-                        it -> ResultCodec.decode(stub().move(it.build())),
-                        moved -> !moved.targetUids().isEmpty());
-        advance(result.modSeq());
-        return result;
+    /** Both requests have the same fields. */
+    private static MoveRequest asMove(CopyRequest copy) {
+        var move = MoveRequest.newBuilder();
+        var type = MoveRequest.getDescriptor();
+        copy.getAllFields()
+                .forEach((field, value) ->
+                        move.setField(type.findFieldByName(field.getName()), value));
+        return move.build();
     }
 
     @Override
     public AppendSession replace(Uid uid, MailboxName target) {
-        GrpcAccount other = accounts.apply(target);
-        if (!other.id().equals(account.id())) {
-            return across(other, target).replace(uid);
-        }
+        return across(target).map(it -> it.replace(uid)).orElseGet(() -> replaceHere(uid, target));
+    }
+
+    private AppendSession replaceHere(Uid uid, MailboxName target) {
         var start =
                 AppendRequest.Start.newBuilder()
                         .setAccountId(accountId)

@@ -77,7 +77,7 @@ final class JoinedAccount implements Account {
 
     private Optional<GrpcAccount> other(Predicate<AccountView> wanted) {
         if (owners.stream().noneMatch(wanted)) {
-            owners = own.owners();
+            owners = own.listing().owners();
         }
         return owners.stream().filter(wanted).findFirst().map(others);
     }
@@ -120,7 +120,7 @@ final class JoinedAccount implements Account {
 
     @Override
     public List<ListedMailbox> mailboxes() {
-        GrpcAccount.Listing mine = own.list();
+        GrpcListing.Result mine = own.listing().list();
         owners = mine.owners();
         if (owners.isEmpty()) {
             return mine.mailboxes();
@@ -300,7 +300,7 @@ final class JoinedAccount implements Account {
 
     @Override
     public List<Account> others() {
-        owners = own.owners();
+        owners = own.listing().owners();
         owners.forEach(it -> notified.put(it, others.apply(it)));
         return owners.stream().<Account>map(others).toList();
     }
