@@ -1,6 +1,5 @@
 package io.culver.imap.netty;
 
-import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.limits.Timeouts;
@@ -16,19 +15,11 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCompletionEvent;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.handler.ssl.SslHandshakeCompletionEvent;
-import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.net.InetSocketAddress;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,28 +46,12 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     private final ChannelOutput output;
     private final InputQueue queue;
     private final ConnectionTimers timers;
-
-    /**
-     * Inputs of the current read, which are enqueued together: a command must know whether one with
-     * message numbers follows it. Event loop only.
-     */
-    private final List<Input> arrived = new ArrayList<>(2);
-
-    /** Whether the socket is not read because too many commands wait. */
-    private final AtomicBoolean isReadingStopped = new AtomicBoolean();
-
-    private final AtomicReference<Runnable> onDisconnect = new AtomicReference<>(() -> {});
-
-    /** Null without COMPRESS. Event loop only. */
-    private @Nullable CompressionHandler compression;
+    private final ReadControl reading;
+    private final TransportLayers layers;
+    private final DisconnectProbe disconnects;
 
     /** Whether the limits for logged-in users apply. Written by the session only. */
     private boolean isTrusted;
-
-    /** False before a TLS handshake has ended: no response can be sent then. */
-    private volatile boolean canSend;
-
-    private volatile Optional<TlsSession> tls = Optional.empty();
 
     /**
      * @param isImplicitTls whether the connection begins with TLS, as on port 993. RFC 8314 §3.2
@@ -93,20 +68,22 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         this.server = server;
         this.isImplicitTls = isImplicitTls;
         this.isCounted = isCounted;
-        this.canSend = !isImplicitTls;
         Timeouts timeouts = server.timeouts();
         LimitHits hits = server.sessions().hits();
         this.handler = new InputHandler(server.sessions(), isImplicitTls, this);
+        this.queue = new InputQueue(server.threads(), this::handle, this::whenIdle);
+        this.reading = new ReadControl(channel, queue);
         this.decoder =
                 new FrameDecoder(
                         server.sessions().grammar(),
-                        this::isQueueFull,
+                        reading::isQueueFull,
                         this::isSettled,
                         server.uploads(),
                         timeouts.stall(),
                         hits);
         this.output = new ChannelOutput(channel, timeouts.stall(), hits);
-        this.queue = new InputQueue(server.threads(), this::handle, this::whenIdle);
+        this.layers = new TransportLayers(channel, server, decoder);
+        this.disconnects = new DisconnectProbe(channel, layers);
         this.timers =
                 new ConnectionTimers(channel.eventLoop(), timeouts, this::interrupt, queue::isBusy);
     }
@@ -114,7 +91,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     /** Adds the handlers to the channel's pipeline. */
     void install() {
         if (isImplicitTls) {
-            channel.pipeline().addLast(newClientHelloGuard());
+            layers.beginWithTls();
         }
         channel.pipeline().addLast(decoder, this);
         countUnauthenticated();
@@ -126,10 +103,6 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                     .add(this)
                     .ifPresent(UnauthenticatedConnections.Member::crowdOut);
         }
-    }
-
-    private ClientHelloGuard newClientHelloGuard() {
-        return new ClientHelloGuard("imap", server.certificates().orElseThrow(), server.timeouts());
     }
 
     private void handle(Input input) {
@@ -145,33 +118,25 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                 channel.eventLoop().execute(this::continueAfterTransportChange);
             }
         }
-        if (isReadingStopped.get() && queue.size() <= FrontendLimits.QUEUED_COMMANDS / 2) {
-            resumeReading();
-        }
+        reading.resumeIfRoom();
     }
 
     /** Lets framing continue, which may wait for the result of a login. */
     private void whenIdle() {
         if (!isTrusted && channel.isActive()) {
-            resumeReading();
+            reading.resume();
         }
     }
 
     /** Whether everything sent so far has been answered, and has not logged the client in. */
     private boolean isSettled() {
-        return arrived.isEmpty()
-                && queue.isSettled()
-                && !isTrusted; // after a login the decoder is about to get other limits
+        // After a login the decoder is about to get other limits.
+        return reading.isSettled() && !isTrusted;
     }
 
     private void continueAfterTransportChange() {
         decoder.transportSettled();
         channel.pipeline().fireUserEventTriggered(Resume.READING);
-    }
-
-    private void resumeReading() {
-        channel.eventLoop()
-                .execute(() -> channel.pipeline().fireUserEventTriggered(Resume.READING));
     }
 
     @Override
@@ -184,79 +149,24 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         timers.heard();
-        arrived.add((Input) message);
+        reading.add((Input) message);
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        enqueueArrived();
-        controlReading();
-    }
-
-    private void enqueueArrived() {
-        queue.addAll(arrived);
-        arrived.clear();
+        reading.endRead(decoder, layers);
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event == Resume.READING) {
-            enqueueArrived();
-            controlReading();
+            reading.endRead(decoder, layers);
         } else if (event == ChannelInputShutdownEvent.INSTANCE) {
-            enqueueArrived();
-            probeClient();
-        } else if (event instanceof SslHandshakeCompletionEvent handshake
-                && handshake.isSuccess()) {
-            tls =
-                    Optional.of(
-                            new TlsSession(
-                                    context.pipeline().get(SslHandler.class).engine().getSession(),
-                                    channel.attr(TlsSession.CERTIFICATE).get()));
-            canSend = true;
+            reading.enqueueArrived();
+            disconnects.probe();
+        } else if (event instanceof SslCompletionEvent result && layers.complete(result)) {
             queue.add(isImplicitTls ? new Input.Connected() : new Input.Encrypted());
-        } else if (event instanceof SslCompletionEvent failure
-                && failure.cause() instanceof SslHandshakeTimeoutException) {
-            server.sessions().hits().count(ClientLimit.TLS_TIME);
-        } else if (event instanceof SslHandshakeCompletionEvent failure
-                && !(failure.cause() instanceof ClosedChannelException)) { // such as a port check
-            server.certificates().ifPresent(Certificates::countFailure);
         }
-    }
-
-    /**
-     * Checks whether a client that has closed its sending side still reads. Only a write shows
-     * that, so a command that waits for the store is regularly woken to send a response.
-     */
-    private void probeClient() {
-        if (!canSend) {
-            channel.close();
-        } else if (channel.isActive()) {
-            onDisconnect.get().run();
-            channel.eventLoop()
-                    .schedule(
-                            this::probeClient,
-                            FrontendLimits.CLIENT_PROBE.toMillis(),
-                            TimeUnit.MILLISECONDS);
-        }
-    }
-
-    /** Reads from the socket only while there is room for more input. */
-    private void controlReading() {
-        isReadingStopped.set(true); // before the check, so that the session cannot miss it
-        boolean hasRoom = !isQueueFull();
-        if (hasRoom) {
-            isReadingStopped.set(false);
-        }
-        if (hasRoom && decoder.isHeldByFullQueue()) {
-            resumeReading(); // the queue has been emptied in between, and may be idle
-        }
-        boolean isDecompressing = compression != null && compression.isBehind();
-        channel.config().setAutoRead(hasRoom && !isDecompressing && decoder.wantsMore());
-    }
-
-    private boolean isQueueFull() {
-        return queue.size() + arrived.size() >= FrontendLimits.QUEUED_COMMANDS;
     }
 
     @Override
@@ -269,16 +179,13 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         timers.stop();
         output.wake();
         server.unauthenticated().remove(this);
-        onDisconnect.get().run();
+        disconnects.closed();
         queue.interrupt(new Input.Disconnected());
     }
 
     @Override
     public void onDisconnect(Runnable act) {
-        onDisconnect.set(act);
-        if (!channel.isActive()) {
-            act.run();
-        }
+        disconnects.listen(act);
     }
 
     @Override
@@ -302,17 +209,17 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public Optional<String> tlsProtocol() {
-        return tls.map(each -> each.session().getProtocol());
+        return layers.tls().map(each -> each.session().getProtocol());
     }
 
     @Override
     public Optional<Octets> channelBinding(String type) {
-        return tls.flatMap(each -> each.channelBinding(type));
+        return layers.tls().flatMap(each -> each.channelBinding(type));
     }
 
     @Override
     public List<Octets> certificates() {
-        return tls.map(TlsSession::clientCertificates).orElse(List.of());
+        return layers.tls().map(TlsSession::clientCertificates).orElse(List.of());
     }
 
     @Override
@@ -334,20 +241,14 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void startTls() {
-        onEventLoop(() -> {
-            decoder.discard();
-            canSend = false;
-            channel.pipeline().addFirst(newClientHelloGuard());
-        });
+        onEventLoop(layers::startTls);
     }
 
     @Override
     public void compress() {
         onEventLoop(() -> {
             if (channel.isActive()) {
-                String name = channel.pipeline().context(decoder).name();
-                compression = new CompressionHandler(decoder, decoder.takeUndecoded());
-                channel.pipeline().addBefore(name, null, compression);
+                layers.compress();
             }
         });
     }
@@ -360,16 +261,9 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
                 decoder.revokeTrust();
                 timers.loggedOut();
                 countUnauthenticated();
-                endCompression();
+                layers.endCompression();
             }
         });
-    }
-
-    private void endCompression() {
-        if (compression != null) {
-            compression.end();
-            compression = null;
-        }
     }
 
     /** Waits until the change is made. */
@@ -382,11 +276,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         if (channel.isActive()) {
             // A client that does not read would keep the connection open for ever. Scheduled first:
             // a server that stops accepts no tasks after its last connection is closed.
-            channel.eventLoop()
-                    .schedule(
-                            () -> channel.close(),
-                            FrontendLimits.LINGER.toMillis(),
-                            TimeUnit.MILLISECONDS);
+            after(FrontendLimits.LINGER, () -> channel.close());
             channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
         }
     }
@@ -394,11 +284,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     @Override
     public void pause(Duration time) {
         queue.pause();
-        channel.eventLoop()
-                .schedule(
-                        () -> queue.resume(new Input.Resumed()),
-                        time.toMillis(),
-                        TimeUnit.MILLISECONDS);
+        after(time, () -> queue.resume(new Input.Resumed()));
     }
 
     /**
@@ -406,7 +292,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
      * response can be sent yet.
      */
     void interrupt(Input input) {
-        if (canSend) {
+        if (layers.canSend()) {
             queue.interrupt(input);
         } else {
             channel.close();
@@ -417,11 +303,7 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     public void end(Input.LoginEnded input) {
         if (channel.isActive()) {
             queue.addFirst(input);
-            channel.eventLoop()
-                    .schedule(
-                            () -> channel.close(),
-                            FrontendLimits.LAST_COMMAND.toMillis(),
-                            TimeUnit.MILLISECONDS);
+            after(FrontendLimits.LAST_COMMAND, () -> channel.close());
         }
     }
 
@@ -447,7 +329,10 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void enqueue(Input input, Duration delay) {
-        channel.eventLoop()
-                .schedule(() -> queue.add(input), delay.toMillis(), TimeUnit.MILLISECONDS);
+        after(delay, () -> queue.add(input));
+    }
+
+    private void after(Duration delay, Runnable task) {
+        channel.eventLoop().schedule(task, delay.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Signature.Trait;
 import io.culver.imap.protocol.State;
+import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.ImapSyntaxException;
 import io.culver.model.MailError;
@@ -16,6 +17,7 @@ import io.culver.model.MailException;
 import io.culver.proto.log.LogFacts;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,36 +117,60 @@ final class Dispatcher {
         return Reply.bad("Command is not valid in this state");
     }
 
-    /**
-     * Runs a step of a command; turns any exception but {@link DisconnectedException} into a reply.
-     */
+    /** Runs a step of a command; turns its exception into a reply. */
     Reply answered(String command, Supplier<Reply> step) {
         try {
             return step.get();
-        } catch (ImapSyntaxException malformed) {
-            return Reply.bad(malformed.text());
-        } catch (MailException refusal) {
-            if (refusal.error() == MailError.INVALID) {
-                // The client only learns that the server is at fault; the log has the reason.
-                log.atWarn()
-                        .addKeyValue(SessionLogKeys.COMMAND, command)
-                        .addKeyValue(SessionLogKeys.REFUSAL, refusal.getMessage())
-                        .log("Store rejected a request as invalid");
-            }
-            return session.isLoggedIn()
-                    ? Refusals.replyTo(refusal)
-                    : Refusals.replyToLogin(refusal);
-        } catch (CommandFailedException refused) {
-            return new Reply.Finished(refused.status(), Reply.Next.COMMAND);
-        } catch (DisconnectedException disconnected) {
-            throw disconnected;
-        } catch (RuntimeException bug) {
-            log.atError()
-                    .addKeyValue(SessionLogKeys.COMMAND, command)
-                    .setCause(bug)
-                    .log("Command failed unexpectedly");
-            Code code = session.isLoggedIn() ? Code.SERVERBUG : Code.UNAVAILABLE;
-            return Reply.no(code, "Internal error; reference " + operation());
+        } catch (RuntimeException failure) {
+            return replyTo(failure, command);
         }
+    }
+
+    /**
+     * Runs a step that announces changes. No command fails with it: the changes stay due.
+     *
+     * @param name for the log
+     * @return the BYE, of the step or for its exception, if the session must end
+     */
+    Optional<Status> announce(String name, Supplier<Optional<Status>> step) {
+        try {
+            return step.get();
+        } catch (RuntimeException failure) {
+            return replyTo(failure, name) instanceof Reply.Disconnect(var bye)
+                    ? Optional.of(bye)
+                    : Optional.empty();
+        }
+    }
+
+    /** The reply to any exception but {@link DisconnectedException}, which is thrown again. */
+    private Reply replyTo(RuntimeException failure, String command) {
+        return switch (failure) {
+            case ImapSyntaxException malformed -> Reply.bad(malformed.text());
+            case MailException refusal -> refused(refusal, command);
+            case CommandFailedException refused ->
+                    new Reply.Finished(refused.status(), Reply.Next.COMMAND);
+            case DisconnectedException disconnected -> throw disconnected;
+            default -> failed(failure, command);
+        };
+    }
+
+    private Reply refused(MailException refusal, String command) {
+        if (refusal.error() == MailError.INVALID) {
+            // The client only learns that the server is at fault; the log has the reason.
+            log.atWarn()
+                    .addKeyValue(SessionLogKeys.COMMAND, command)
+                    .addKeyValue(SessionLogKeys.REFUSAL, refusal.getMessage())
+                    .log("Store rejected a request as invalid");
+        }
+        return session.isLoggedIn() ? Refusals.replyTo(refusal) : Refusals.replyToLogin(refusal);
+    }
+
+    private Reply failed(RuntimeException bug, String command) {
+        log.atError()
+                .addKeyValue(SessionLogKeys.COMMAND, command)
+                .setCause(bug)
+                .log("Command failed unexpectedly");
+        Code code = session.isLoggedIn() ? Code.SERVERBUG : Code.UNAVAILABLE;
+        return Reply.no(code, "Internal error; reference " + operation());
     }
 }

@@ -8,7 +8,8 @@
  *       timers. It ends when the socket is closed. To this package it is a {@code ClientChannel}.
  *   <li>{@code InputQueue} (package {@code netty}) holds the {@code Input}s that wait, and passes
  *       them on one at a time, on a thread that it borrows for as long as there are any.
- *   <li>{@code InputHandler} handles each input. It ends with LOGOUT, BYE or the connection.
+ *   <li>{@code InputHandler} handles each input, with a {@code CommandRunner} for commands and a
+ *       {@code ChangeFollower} for changes. It ends with LOGOUT, BYE or the connection.
  *   <li>{@code Session} (package {@code protocol}) is the state: who is logged in, what is selected
  *       and enabled. UNAUTHENTICATE resets it.
  *   <li>{@code MailboxView} (package {@code protocol}) is the selected mailbox as the client knows
