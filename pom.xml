@@ -26,6 +26,7 @@
     <module>search-service</module>
     <module>frontend-imap</module>
     <module>frontend-lmtp</module>
+    <module>transfer</module>
     <module>standalone</module>
     <module>perf</module>
     <module>faults</module>
@@ -126,6 +127,11 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-frontend-lmtp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-transfer</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -313,6 +319,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>1.14.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tukaani</groupId>
+        <artifactId>xz</artifactId>
+        <version>1.12</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -1,6 +1,8 @@
 package io.culver.house;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -87,6 +89,25 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage("io.culver.imap..", "io.culver.mailbox.."));
+    }
+
+    @Test
+    void transferKnowsTheContractsAndNoService() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.transfer..")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver..")
+                                        .and(
+                                                resideOutsideOfPackages(
+                                                        "io.culver.transfer..",
+                                                        "io.culver.proto..",
+                                                        "io.culver.model..",
+                                                        "io.culver.mime..",
+                                                        "io.culver.sample..",
+                                                        "io.culver.file.."))));
     }
 
     @Test

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.model.Octets;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.mailfile.ContentDigest;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.disk.PowerCutDisk;
+import io.culver.transfer.mailfile.ContentDigest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

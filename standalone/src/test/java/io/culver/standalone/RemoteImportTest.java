@@ -16,14 +16,13 @@ import io.culver.sample.MailGenerator;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.MailboxUses;
 import io.culver.standalone.comparison.PipedDovecot;
-import io.culver.standalone.migration.AccountMigration;
-import io.culver.standalone.migration.BreakingProxy;
-import io.culver.standalone.migration.CollectingListener;
-import io.culver.standalone.migration.RemoteLogin;
-import io.culver.standalone.migration.RemoteServer;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.transfer.migration.AccountMigration;
+import io.culver.transfer.migration.MigrationListener;
+import io.culver.transfer.migration.RemoteLogin;
+import io.culver.transfer.migration.RemoteServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -327,7 +326,23 @@ class RemoteImportTest {
                 account,
                 data.resolve("migration").resolve(account.toString()),
                 new AccountMigration.Options(MailboxName.INBOX, Set.of(), false),
-                new CollectingListener(leftOut));
+                new LeftOut(leftOut));
+    }
+
+    private record LeftOut(List<String> lines) implements MigrationListener {
+        @Override
+        public void leftOut(String where, String reason) {
+            lines.add(where + ": " + reason);
+        }
+
+        @Override
+        public void note(String where, String what) {}
+
+        @Override
+        public void found(long octets) {}
+
+        @Override
+        public void fetched(long octets) {}
     }
 
     private static void run(AccountMigration migration, BreakingProxy line) throws IOException {

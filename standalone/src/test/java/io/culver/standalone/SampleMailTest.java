@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.model.LoginName;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.SampleMail;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.transfer.mail.SampleMail;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

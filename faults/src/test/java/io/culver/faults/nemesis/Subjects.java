@@ -1,9 +1,9 @@
 package io.culver.faults.nemesis;
 
 import io.culver.model.Flags;
-import io.culver.standalone.mailfile.FoundFolder;
-import io.culver.standalone.mailfile.FoundMessage;
-import io.culver.standalone.mailfile.MailSink;
+import io.culver.transfer.mailfile.FoundFolder;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.culver.transfer.mailfile.MailSink;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.model.ModifiedUtf7;
 import io.culver.model.RawText;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;

@@ -4,6 +4,7 @@ import io.culver.mime.syntax.Terminals;
 import io.culver.model.Flags;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.model.ModifiedUtf7;
 import io.culver.model.RawText;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;

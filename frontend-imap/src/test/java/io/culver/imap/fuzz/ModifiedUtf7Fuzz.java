@@ -3,7 +3,7 @@ package io.culver.imap.fuzz;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.imap.wire.ModifiedUtf7;
+import io.culver.model.ModifiedUtf7;
 import java.util.Optional;
 
 /** Every name has one encoding, and all others are invalid. RFC 3501 §5.1.3 */

@@ -1,14 +1,15 @@
 package io.culver.perf.server;
 
-import io.culver.standalone.mailfile.FoundFolder;
-import io.culver.standalone.mailfile.FoundMessage;
-import io.culver.standalone.mailfile.MailSource;
-import io.culver.standalone.mailfile.MailVisitor;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
+import io.culver.transfer.mailfile.FoundFolder;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.MailVisitor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +31,7 @@ final class PipelinedAppends implements MailVisitor {
      */
     static void send(Path mbox, ImapClient client, int atOnce) throws IOException {
         var appends = new PipelinedAppends(client, atOnce);
-        MailSource.of(mbox).read(appends);
+        MailSource.of(mbox, Clock.systemUTC()).read(appends);
         appends.awaitResponses();
     }
 

@@ -8,6 +8,9 @@ import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.QuotaAmounts;
+import io.culver.transfer.InvalidInputException;
+import io.culver.transfer.list.Columns;
+import io.culver.transfer.list.ListFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -25,7 +28,7 @@ public final class AccountFile {
     private static final String ACCOUNT = "account";
     private static final String PASSWORD = "password";
     private static final String HASH = "hash";
-    static final String ALIASES = "aliases";
+    private static final String ALIASES = ListFile.ALIASES;
     private static final String DOMAIN = "domain";
 
     /**
@@ -83,7 +86,7 @@ public final class AccountFile {
      * Reads a file.
      *
      * @param domain the domain of names without one, if their line has none either; may be empty
-     * @throws ConfigurationException if the file is in neither UTF-8 nor UTF-16
+     * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
      */
     public static AccountFile read(Path file, String domain) throws IOException {
         return new AccountFile(ListFile.read(file, COLUMNS), domain);
@@ -97,7 +100,7 @@ public final class AccountFile {
     /**
      * Visits all accounts.
      *
-     * @throws ConfigurationException if the file is a JSON array, or the header of a CSV file is
+     * @throws InvalidInputException if the file is a JSON array, or the header of a CSV file is
      *     invalid
      */
     public void visit(Visitor visitor) throws IOException {

@@ -1,8 +1,4 @@
-/**
- * Lists of accounts in files. {@link io.culver.standalone.accountfile.AccountFile} reads those that
- * {@code culver account add --from} adds, {@link io.culver.standalone.accountfile.ListFile} the
- * rows of any list that an operator types or a spreadsheet saves.
- */
+/** The accounts that {@code culver account add --from} reads from a file. */
 @NullMarked
 package io.culver.standalone.accountfile;
 

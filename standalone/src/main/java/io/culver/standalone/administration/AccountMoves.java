@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;

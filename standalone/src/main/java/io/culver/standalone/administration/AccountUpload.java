@@ -2,6 +2,7 @@ package io.culver.standalone.administration;
 
 import io.culver.model.NewAccount;
 import io.culver.proto.NewAccountCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountsRequest;
 import io.culver.proto.mailbox.v1.AddAccountsResponse;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;

@@ -14,6 +14,7 @@ import io.culver.model.Secret;
 import io.culver.proto.IdCodec;
 import io.culver.proto.QuotaCodec;
 import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AddAliasRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
@@ -37,6 +38,7 @@ import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountResponse;
 import io.culver.standalone.administration.netty.LocalConnection;
+import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
@@ -56,7 +58,7 @@ import java.util.function.Consumer;
  * A connection to the running service, authenticated by its token. Methods that need an existing
  * account throw a {@link MailException} with NO_SUCH_ACCOUNT if there is none.
  */
-public final class AdministrationClient implements AutoCloseable {
+public final class AdministrationClient implements ServiceConnection, AutoCloseable {
     private final Channel channel;
     private final Runnable close;
 
@@ -91,8 +93,8 @@ public final class AdministrationClient implements AutoCloseable {
         }
     }
 
-    /** The authenticated channel, for the other services of the same server. */
-    Channel channel() {
+    @Override
+    public Channel channel() {
         return channel;
     }
 
@@ -236,6 +238,7 @@ public final class AdministrationClient implements AutoCloseable {
         var _ = ServiceCalls.change(() -> calls().removeAlias(request));
     }
 
+    @Override
     public AccountId findAccount(LoginName login) {
         return IdCodec.accountId(find(login).getAccountId());
     }

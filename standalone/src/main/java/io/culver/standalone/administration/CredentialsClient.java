@@ -5,6 +5,7 @@ import io.culver.model.login.AppPassword;
 import io.culver.model.login.PastLogins;
 import io.culver.proto.AppPasswordCodec;
 import io.culver.proto.PastLoginsCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
 import io.culver.proto.mailbox.v1.ListAppPasswordsRequest;
 import io.culver.proto.mailbox.v1.ListLoginsRequest;

@@ -3,6 +3,7 @@ package io.culver.standalone.administration;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddToGroupRequest;
 import io.culver.proto.mailbox.v1.GroupAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListGroupRequest;

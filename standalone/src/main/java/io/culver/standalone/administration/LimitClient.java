@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.model.admission.HeldLogins;
 import io.culver.proto.GuessCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.LimitAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListHeldLoginsRequest;
 import io.culver.proto.mailbox.v1.ReleaseLoginsRequest;

@@ -12,6 +12,7 @@ import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.proto.AclCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AclRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.SetAclRequest;

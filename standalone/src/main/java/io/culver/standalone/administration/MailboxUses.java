@@ -8,6 +8,7 @@ import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.SetMetadataRequest;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,7 @@ import io.culver.model.EmailId;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.proto.GrpcErrors;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.RestoreMailboxesRequest;
 import io.culver.proto.mailbox.v1.ShowHistoryRequest;

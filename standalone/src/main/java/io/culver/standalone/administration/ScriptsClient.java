@@ -8,6 +8,7 @@ import io.culver.model.OpId;
 import io.culver.model.sieve.UserScripts;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MetadataRequest;
 import io.culver.proto.mailbox.v1.SetMetadataRequest;

@@ -2,6 +2,7 @@ package io.culver.standalone.administration;
 
 import io.culver.model.LoginName;
 import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.RebuildIndexRequest;
 import io.culver.proto.mailbox.v1.SearchAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ShowIndexRequest;

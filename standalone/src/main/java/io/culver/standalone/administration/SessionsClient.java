@@ -3,6 +3,7 @@ package io.culver.standalone.administration;
 import io.culver.model.LoginName;
 import io.culver.model.login.OpenSession;
 import io.culver.proto.SessionCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.EndSessionsRequest;
 import io.culver.proto.mailbox.v1.EndSessionsResponse;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;

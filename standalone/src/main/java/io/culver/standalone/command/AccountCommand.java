@@ -6,7 +6,7 @@ import io.culver.model.MailboxName;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ListedAccount;
 import io.culver.standalone.administration.PastMailClient;
-import io.culver.standalone.migration.Migrations;
+import io.culver.transfer.migration.Migrations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -5,16 +5,17 @@ import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.ImportReport;
-import io.culver.standalone.administration.MailImport;
 import io.culver.standalone.config.ConfigurationException;
-import io.culver.standalone.mailfile.MailSource;
-import io.culver.standalone.mailfile.tree.Faults;
+import io.culver.transfer.mail.ImportReport;
+import io.culver.transfer.mail.MailImport;
+import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.tree.Faults;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public final class ImportCommand implements Callable<Integer> {
         long octets = 0;
         for (Path path : paths) {
             MailSource source =
-                    MailSource.of(path, !root.isInbox(), Optional.ofNullable(nameCharset));
+                    MailSource.of(path, !root.isInbox(), Optional.ofNullable(nameCharset), Clock.systemUTC());
             sources.add(source);
             TerminalText.println(out, path + ": " + source.describe());
             octets += source.size().octets();

@@ -1,8 +1,8 @@
 package io.culver.standalone.command;
 
-import io.culver.standalone.migration.AccountMigration;
-import io.culver.standalone.migration.MigrationListener;
-import io.culver.standalone.migration.Migrations;
+import io.culver.transfer.migration.AccountMigration;
+import io.culver.transfer.migration.MigrationListener;
+import io.culver.transfer.migration.Migrations;
 import java.io.PrintWriter;
 import java.util.Optional;
 import me.tongfei.progressbar.ProgressBar;

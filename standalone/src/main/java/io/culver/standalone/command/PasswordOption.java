@@ -1,8 +1,8 @@
 package io.culver.standalone.command;
 
 import io.culver.model.Secret;
-import io.culver.standalone.accountfile.TextFile;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.transfer.list.TextFile;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@
  * <p>{@code serve} and {@code demo} start a server in this process and end with it. All others call
  * the server that {@code RunningService} finds by its data directory, and contain only options and
  * output: the work is in {@link io.culver.standalone.administration} and {@link
- * io.culver.standalone.migration}. Options that several commands have are mixins.
+ * io.culver.transfer}. Options that several commands have are mixins.
  */
 @NullMarked
 package io.culver.standalone.command;

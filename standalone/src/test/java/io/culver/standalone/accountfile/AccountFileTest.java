@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.LoginName;
 import io.culver.model.NewAccount;
 import io.culver.model.NewAccount.Credential;
-import io.culver.standalone.config.ConfigurationException;
+import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -147,13 +147,13 @@ class AccountFileTest {
                 "password,hash\nsecret,\n"
             })
     void requiresAHeader(String text) {
-        assertThrows(ConfigurationException.class, () -> read(text, StandardCharsets.UTF_8));
+        assertThrows(InvalidInputException.class, () -> read(text, StandardCharsets.UTF_8));
     }
 
     @Test
     void refusesOtherEncodings() {
         assertThrows(
-                ConfigurationException.class,
+                InvalidInputException.class,
                 () -> read("account,password\nada,Gr\u00FC\u00DFe\n", StandardCharsets.ISO_8859_1));
     }
 

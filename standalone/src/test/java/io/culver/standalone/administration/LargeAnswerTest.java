@@ -11,6 +11,7 @@ import io.culver.proto.MailboxCodec;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.transfer.grpc.AccountMail;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;

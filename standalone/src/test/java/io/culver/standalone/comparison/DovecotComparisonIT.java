@@ -4,19 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.sample.MailGenerator;
-import io.culver.standalone.mailfile.FoundFolder;
-import io.culver.standalone.mailfile.FoundMessage;
-import io.culver.standalone.mailfile.MailSource;
-import io.culver.standalone.mailfile.MailVisitor;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.transfer.mailfile.FoundFolder;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.MailVisitor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -110,7 +111,7 @@ class DovecotComparisonIT {
 
     private static List<byte[]> read(Path file) throws IOException {
         List<byte[]> messages = new ArrayList<>();
-        MailSource.of(file)
+        MailSource.of(file, Clock.systemUTC())
                 .read(
                         new MailVisitor() {
                             @Override

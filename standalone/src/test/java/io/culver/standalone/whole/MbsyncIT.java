@@ -7,15 +7,16 @@ import io.culver.model.Octets;
 import io.culver.sample.GeneratedMail;
 import io.culver.sample.MailGenerator;
 import io.culver.standalone.Culver;
-import io.culver.standalone.mailfile.FoundFolder;
-import io.culver.standalone.mailfile.FoundMessage;
-import io.culver.standalone.mailfile.MailSource;
-import io.culver.standalone.mailfile.MailVisitor;
-import io.culver.standalone.mailfile.MboxSink;
+import io.culver.transfer.mailfile.FoundFolder;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.MailVisitor;
+import io.culver.transfer.mailfile.MboxSink;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -148,7 +149,7 @@ class MbsyncIT {
     /** The messages that mbsync wrote, sorted, without the header line that it adds. */
     private static List<String> texts(Path maildir) throws IOException {
         List<String> texts = new ArrayList<>();
-        MailSource.of(maildir)
+        MailSource.of(maildir, Clock.systemUTC())
                 .read(
                         new MailVisitor() {
                             @Override

@@ -1,0 +1,343 @@
+package io.culver.transfer.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.model.AccountId;
+import io.culver.model.FlagChange;
+import io.culver.model.ListedMailbox;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.MailboxSnapshot;
+import io.culver.model.MessageRow;
+import io.culver.model.Octets;
+import io.culver.model.OpId;
+import io.culver.model.SpecialUse;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import io.culver.proto.FlagCodec;
+import io.culver.proto.IdCodec;
+import io.culver.proto.InternalDateCodec;
+import io.culver.proto.MailboxCodec;
+import io.culver.proto.MetaCodec;
+import io.culver.proto.OctetsCodec;
+import io.culver.proto.Responses;
+import io.culver.proto.RowCodec;
+import io.culver.proto.UidSetCodec;
+import io.culver.proto.client.ServiceCalls;
+import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.AppendResponse;
+import io.culver.proto.mailbox.v1.CopyRequest;
+import io.culver.proto.mailbox.v1.CreateRequest;
+import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.ExpungeRequest;
+import io.culver.proto.mailbox.v1.FetchRequest;
+import io.culver.proto.mailbox.v1.ListRequest;
+import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.proto.mailbox.v1.OpenRequest;
+import io.culver.proto.mailbox.v1.ReadRequest;
+import io.culver.proto.mailbox.v1.StoreRequest;
+import io.culver.proto.mailbox.v1.SubscribeRequest;
+import io.culver.proto.model.v1.ModelProto;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.grpc.Channel;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Calls the mailbox service for the mail of one account, for imports and exports. */
+public final class AccountMail {
+    /** How many octets of a message one request carries. */
+    private static final int PIECE = 256 * 1024;
+
+    private static final int DESCRIBED_AT_ONCE = 500;
+
+    private final Channel channel;
+    private final ByteString accountId;
+    private final RandomGenerator random;
+    private final MessagesGrpc.MessagesBlockingV2Stub streams;
+
+    public AccountMail(Channel channel, AccountId account, RandomGenerator random) {
+        this.channel = channel;
+        this.accountId = IdCodec.encode(account);
+        this.random = random;
+        this.streams = MessagesGrpc.newBlockingV2Stub(channel);
+    }
+
+    /** All mailboxes and all subscribed names, in the order of LIST. */
+    public List<ListedMailbox> mailboxes() {
+        var request = ListRequest.newBuilder().setAccountId(accountId).build();
+        return ServiceCalls.read(() -> mailboxCalls().list(request)).getMailboxesList().stream()
+                .map(MailboxCodec::decode)
+                .toList();
+    }
+
+    /**
+     * Creates the mailbox, with this special use if it can have it. Does nothing if the mailbox
+     * exists.
+     */
+    public void ensure(MailboxName name, Optional<SpecialUse> use) {
+        var request =
+                CreateRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(newOpId())
+                        .setName(name.value())
+                        .setUse(MailboxCodec.encode(use))
+                        .build();
+        try {
+            var _ = ServiceCalls.change(() -> mailboxCalls().create(request));
+        } catch (MailException refusal) {
+            if (refusal.error() == MailError.USE_REFUSED) {
+                ensure(name, Optional.empty());
+            } else if (refusal.error() != MailError.ALREADY_EXISTS) {
+                throw refusal;
+            }
+        }
+    }
+
+    public void subscribe(MailboxName name) {
+        var request =
+                SubscribeRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(newOpId())
+                        .setName(name.value())
+                        .setSubscribed(true)
+                        .build();
+        var _ = ServiceCalls.change(() -> mailboxCalls().subscribe(request));
+    }
+
+    public MailboxSnapshot open(MailboxName name) {
+        var request =
+                OpenRequest.newBuilder().setAccountId(accountId).setName(name.value()).build();
+        return MailboxCodec.decode(
+                ServiceCalls.read(() -> mailboxCalls().open(request)).getSnapshot());
+    }
+
+    /** Reads UIDs, flags, dates and sizes of all messages, in the order of their UIDs. */
+    public void rows(MailboxSnapshot mailbox, Consumer<List<MessageRow>> consumer) {
+        var request =
+                FetchRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.status().id().value())
+                        .setUids(UidSetCodec.encode(mailbox.uids()))
+                        .build();
+        Responses.takeAll(
+                streams.fetch(request),
+                ServiceCalls.SILENCE,
+                response -> consumer.accept(RowCodec.decode(response.getRows())));
+    }
+
+    /**
+     * Reads messages with the SHA-256 of their contents in hexadecimal. Leaves out messages for
+     * which the service returns no description.
+     */
+    public void digests(MailboxSnapshot mailbox, BiConsumer<MessageRow, String> consumer) {
+        List<MessageRow> rows = new ArrayList<>();
+        if (!mailbox.uids().isEmpty()) {
+            rows(mailbox, rows::addAll);
+        }
+        for (int i = 0; i < rows.size(); i += DESCRIBED_AT_ONCE) {
+            List<MessageRow> page = rows.subList(i, Math.min(i + DESCRIBED_AT_ONCE, rows.size()));
+            Map<Long, String> digests = digests(page);
+            for (MessageRow row : page) {
+                String digest = digests.get(row.email().value());
+                if (digest != null) {
+                    consumer.accept(row, digest);
+                }
+            }
+        }
+    }
+
+    /** The SHA-256 of the contents of some messages, by their email ids. */
+    public Map<Long, String> digests(List<MessageRow> rows) {
+        var request = DescribeRequest.newBuilder().setAccountId(accountId);
+        rows.forEach(row -> request.addEmailIds(row.email().value()));
+        Map<Long, String> digests = new HashMap<>();
+        Responses.takeAll(
+                streams.describe(request.build()),
+                ServiceCalls.SILENCE,
+                response ->
+                        response.getDescriptionsList()
+                                .forEach(each ->
+                                        digests.put(
+                                                each.getEmailId(),
+                                                MetaCodec.sha256(each.getMeta()))));
+        return digests;
+    }
+
+    /** Changes flags. */
+    public void store(MailboxSnapshot mailbox, UidSet uids, FlagChange change) {
+        var request =
+                StoreRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(newOpId())
+                        .setMailboxId(mailbox.status().id().value())
+                        .setUids(UidSetCodec.encode(uids))
+                        .setChange(FlagCodec.encode(change))
+                        .build();
+        var _ = ServiceCalls.change(() -> messageCalls().store(request));
+    }
+
+    /** Deletes those of the messages that have {@code \Deleted}. */
+    public void expunge(MailboxSnapshot mailbox, UidSet uids) {
+        var request =
+                ExpungeRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(newOpId())
+                        .setMailboxId(mailbox.status().id().value())
+                        .setUids(UidSetCodec.encode(uids))
+                        .build();
+        var _ = ServiceCalls.change(() -> messageCalls().expunge(request));
+    }
+
+    /** Reads the whole contents of messages, one after the other. */
+    public void contents(List<MessageRow> rows, BiConsumer<MessageRow, Octets> consumer) {
+        var request = ReadRequest.newBuilder().setAccountId(accountId);
+        for (MessageRow row : rows) {
+            request.addStretches(
+                    ReadRequest.Stretch.newBuilder()
+                            .setEmailId(row.email().value())
+                            .setSpan(ModelProto.Span.newBuilder().setLength(row.size().octets())));
+        }
+        Map<Integer, ByteBuffer> begun =
+                new HashMap<>(); // of the exact size: a message may be large
+        Responses.takeAll(
+                streams.read(request.build()),
+                ServiceCalls.SILENCE,
+                response ->
+                        response.getPiecesList()
+                                .forEach(piece -> {
+                                    MessageRow row = rows.get(piece.getIndex());
+                                    ByteBuffer content =
+                                            begun.computeIfAbsent(
+                                                    piece.getIndex(),
+                                                    _ ->
+                                                            ByteBuffer.allocate(
+                                                                    (int) row.size().octets()));
+                                    piece.getOctets().copyTo(content);
+                                    if (piece.getLast()) {
+                                        begun.remove(piece.getIndex());
+                                        if (content.hasRemaining()) {
+                                            throw new MailException(
+                                                    MailError.CORRUPTION,
+                                                    "the message is shorter than its size");
+                                        }
+                                        consumer.accept(row, Octets.wrap(content.array()));
+                                    }
+                                }));
+    }
+
+    /** Where appended messages are: their mailbox, and their UIDs in the order of the upload. */
+    public record Appended(long mailboxId, List<Uid> uids) {}
+
+    /** Appends all of these messages or none. After OUTCOME_UNKNOWN, either is possible. */
+    public Appended append(MailboxName mailbox, List<FoundMessage> batch) {
+        return append(mailbox, batch, () -> {});
+    }
+
+    /**
+     * As {@link #append(MailboxName, List)}.
+     *
+     * @param turn returns when the messages, which have been sent then, may become visible. If it
+     *     fails, they never will.
+     */
+    public Appended append(MailboxName mailbox, List<FoundMessage> batch, Runnable turn) {
+        BlockingClientCall<AppendRequest, AppendResponse> call =
+                streams.withDeadlineAfter(ServiceCalls.UPLOAD).withOnReadyThreshold(PIECE).append();
+        try {
+            ByteString opId = newOpId();
+            for (FoundMessage message : batch) {
+                write(call, start(mailbox, opId, message));
+                ByteString octets = OctetsCodec.encode(message.octets());
+                for (int at = 0; at < octets.size(); at += PIECE) {
+                    ByteString piece = octets.substring(at, Math.min(at + PIECE, octets.size()));
+                    write(call, AppendRequest.newBuilder().setOctets(piece).build());
+                }
+            }
+            await(turn, call);
+            call.halfClose();
+            AppendResponse response = call.read();
+            if (response == null) {
+                throw new MailException(
+                        MailError.OUTCOME_UNKNOWN, "the service ended the call without a response");
+            }
+            List<Uid> uids = new ArrayList<>();
+            UidSetCodec.decode(response.getUids()).forEach(uids::add);
+            return new Appended(response.getMailboxId(), uids);
+        } catch (StatusException e) {
+            throw ServiceCalls.changeFailed(e);
+        } catch (InterruptedException e) {
+            throw ServiceCalls.interrupted(call);
+        }
+    }
+
+    /**
+     * Copies appended messages to another mailbox, without another upload.
+     *
+     * @param which the indexes of the messages in {@link Appended#uids}
+     */
+    public void copy(Appended appended, List<Integer> which, MailboxName target) {
+        var uids = UidSet.builder();
+        which.forEach(index -> uids.add(appended.uids.get(index)));
+        var request =
+                CopyRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(newOpId())
+                        .setMailboxId(appended.mailboxId)
+                        .setUids(UidSetCodec.encode(uids.build()))
+                        .setTarget(target.value())
+                        .build();
+        var _ = ServiceCalls.change(() -> messageCalls().copy(request));
+    }
+
+    private static void await(Runnable turn, BlockingClientCall<?, ?> call) {
+        try {
+            turn.run();
+        } catch (RuntimeException e) {
+            call.cancel("an earlier call failed", e);
+            throw e;
+        }
+    }
+
+    /** If the service refuses, the call ends early, and the next read throws the reason. */
+    private static void write(
+            BlockingClientCall<AppendRequest, AppendResponse> call, AppendRequest request)
+            throws InterruptedException, StatusException {
+        if (!call.write(request)) {
+            call.read();
+        }
+    }
+
+    private AppendRequest start(MailboxName mailbox, ByteString opId, FoundMessage message) {
+        var start =
+                AppendRequest.Start.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(opId)
+                        .setMailbox(mailbox.value())
+                        .setFlags(FlagCodec.encode(message.flags()))
+                        .setOctets(message.octets().size());
+        message.date().ifPresent(date -> start.setInternalDate(InternalDateCodec.encode(date)));
+        return AppendRequest.newBuilder().setStart(start).build();
+    }
+
+    private MailboxesGrpc.MailboxesBlockingStub mailboxCalls() {
+        return MailboxesGrpc.newBlockingStub(channel).withDeadlineAfter(ServiceCalls.DEADLINE);
+    }
+
+    private MessagesGrpc.MessagesBlockingStub messageCalls() {
+        return MessagesGrpc.newBlockingStub(channel).withDeadlineAfter(ServiceCalls.DEADLINE);
+    }
+
+    private ByteString newOpId() {
+        return IdCodec.encode(new OpId(new UUID(random.nextLong(), random.nextLong())));
+    }
+}

@@ -1,0 +1,274 @@
+package io.culver.transfer.list;
+
+import io.culver.transfer.InvalidInputException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVParser;
+import org.apache.commons.csv.CSVRecord;
+
+/**
+ * Reads any list that an operator types or a spreadsheet saves: CSV with commas, semicolons, tabs
+ * or bars, or a JSON object in each line. Passes over comments, empty rows and columns, titles
+ * above the header, and repetitions of the header. RFC 4180
+ */
+public final class ListFile {
+    /** The only column whose value in JSON may be an array. */
+    public static final String ALIASES = "aliases";
+
+    private static final List<String> DELIMITERS = List.of(",", ";", "\t", "|");
+
+    /** The header is among this many rows at the top. */
+    private static final int TOP_ROWS = 10;
+
+    /** Without a header, the delimiter is the first one that follows a first field. */
+    private static final Pattern FIRST_FIELD =
+            Pattern.compile(
+                    "(?m)^(?! *#) *+(?:\"(?:[^\"\\r\\n]|\"\")*+\" *|[^\"\\t;,|\\r\\n]*+)([;,|\\t])");
+
+    /** A first line for Excel, which names the delimiter. */
+    private static final Pattern SEPARATOR_LINE =
+            Pattern.compile("\\A\"?(?i:sep=)([;,|\\t])\"?\\R");
+
+    /** Also no-break and zero-width spaces, which come with text from web pages. */
+    private static final Pattern PADDING = Pattern.compile("^[\\s\\h\\u200B]+|[\\s\\h\\u200B]+$");
+
+    private final String text;
+    private final Columns columns;
+
+    private ListFile(String text, Columns columns) {
+        this.text = text;
+        this.columns = columns;
+    }
+
+    /** The values of a line by their columns. */
+    public record Row(long line, Map<String, String> values) {
+        public Row {
+            values = Map.copyOf(values);
+        }
+
+        /** A value as it is, such as a password; empty if the row has none. */
+        public String exact(String column) {
+            return values.getOrDefault(column, "");
+        }
+
+        /** A value without spaces around it; empty if the row has none. */
+        public String word(String column) {
+            return trimmed(exact(column));
+        }
+    }
+
+    /** Receives the rows, in the order of the file. */
+    public interface Visitor {
+        void row(Row row);
+
+        /** A line that is no row of this list, with the values that could be read. */
+        void invalid(Row row, String reason);
+    }
+
+    private record Cells(long line, List<String> cells) {
+        List<String> filled() {
+            return cells.stream().filter(it -> !trimmed(it).isEmpty()).toList();
+        }
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
+     */
+    public static ListFile read(Path file, Columns columns) throws IOException {
+        return new ListFile(TextFile.decode(Files.readAllBytes(file), file), columns);
+    }
+
+    /** The number of lines, from which the progress can be computed. */
+    public long lines() {
+        return text.lines().count();
+    }
+
+    /**
+     * Visits all rows.
+     *
+     * @throws InvalidInputException if the file is a JSON array, or has no valid header although
+     *     it needs one, or a quote is not closed
+     */
+    public void visit(Visitor visitor) throws IOException {
+        if (text.stripLeading().startsWith("[")) {
+            throw new InvalidInputException(
+                    "a JSON array: write each object on a line of its own");
+        }
+        if (text.stripLeading().startsWith("{")) {
+            long number = 0;
+            for (String line : (Iterable<String>) text.lines()::iterator) {
+                number++;
+                if (!line.isBlank()) {
+                    visitJson(number, line, visitor);
+                }
+            }
+        } else {
+            visitCsv(visitor);
+        }
+    }
+
+    private void visitJson(long number, String line, Visitor visitor) {
+        Map<String, String> values = new HashMap<>();
+        try {
+            JsonLine.parse(line, ALIASES)
+                    .forEach((name, value) -> {
+                        if (values.put(columns.get(name), value) != null) {
+                            throw new InvalidInputException("two columns " + columns.get(name));
+                        }
+                    });
+        } catch (InvalidInputException e) {
+            visitor.invalid(new Row(number, values), String.valueOf(e.getMessage()));
+            return;
+        }
+        visitor.row(new Row(number, values));
+    }
+
+    private void visitCsv(Visitor visitor) throws IOException {
+        for (String delimiter : DELIMITERS) {
+            Optional<Cells> header = findHeader(delimiter);
+            if (header.isPresent()) {
+                visitBelow(header.get(), delimiter, visitor);
+                return;
+            }
+        }
+        if (columns.needsHeader() && !text.isBlank()) {
+            throw noHeader();
+        }
+        Matcher named = SEPARATOR_LINE.matcher(text);
+        Matcher first = FIRST_FIELD.matcher(text);
+        String delimiter = named.find() ? named.group(1) : first.find() ? first.group(1) : ",";
+        scan(delimiter, row -> visit(row, columns.names(), visitor));
+    }
+
+    private void visitBelow(Cells header, String delimiter, Visitor visitor) throws IOException {
+        List<String> names =
+                header.cells.stream()
+                        .map(it -> trimmed(it).isEmpty() ? "" : columns.get(it))
+                        .toList();
+        if (!names.contains(columns.names().getFirst())
+                || names.stream().filter(it -> !it.isEmpty()).distinct().count()
+                        < header.filled().size()) {
+            throw noHeader();
+        }
+        scan(
+                delimiter,
+                row -> {
+                    if (row.line < header.line && !isTitle(row)) {
+                        visitor.invalid(new Row(row.line, Map.of()), "is above the header");
+                    }
+                    return row.line <= header.line
+                            || row.filled().equals(header.filled())
+                            || visit(row, names, visitor);
+                });
+    }
+
+    private InvalidInputException noHeader() {
+        return new InvalidInputException(
+                "the first line must name each column once, such as "
+                        + String.join(",", columns.names().subList(0, 3)));
+    }
+
+    /** A row that begins with a name, and has more, would be an account. */
+    private static boolean isTitle(Cells row) {
+        String first = trimmed(row.filled().getFirst());
+        return row.filled().size() == 1 || first.contains(" ") || first.endsWith(":");
+    }
+
+    /** The first row with two names of columns, or with nothing but the name of the first. */
+    private Optional<Cells> findHeader(String delimiter) throws IOException {
+        List<Cells> top = new ArrayList<>();
+        try {
+            scan(delimiter, row -> top.add(row) && top.size() < TOP_ROWS);
+        } catch (InvalidInputException _) {
+            // Quotes need not fit a delimiter that is not the file's.
+        }
+        return top.stream().filter(row -> isHeader(row, row.equals(top.getFirst()))).findFirst();
+    }
+
+    /** A user may be named "user", and a password be "password": but not both. */
+    private boolean isHeader(Cells row, boolean isFirst) {
+        List<String> known =
+                row.filled().stream().flatMap(it -> columns.find(it).stream()).distinct().toList();
+        boolean hasKey = known.contains(columns.names().getFirst());
+        return known.size() > 1
+                || (isFirst && hasKey && (columns.needsHeader() || row.filled().size() == 1));
+    }
+
+    private static boolean visit(Cells row, List<String> header, Visitor visitor) {
+        Map<String, String> values = new HashMap<>();
+        boolean hasMore = false;
+        for (int i = 0; i < row.cells.size(); i++) {
+            String column = i < header.size() ? header.get(i) : "";
+            if (!column.isEmpty()) {
+                values.put(column, row.cells.get(i));
+            }
+            hasMore |= column.isEmpty() && !trimmed(row.cells.get(i)).isEmpty();
+        }
+        if (hasMore) {
+            visitor.invalid(
+                    new Row(row.line, values),
+                    "more cells than the header ("
+                            + String.join(",", header)
+                            + "): quote those with a separator");
+        } else {
+            visitor.row(new Row(row.line, values));
+        }
+        return true;
+    }
+
+    /**
+     * Passes on the rows that are not empty, for as long as the consumer returns true. Removes
+     * spaces around values, which people write after commas, but not within quotes.
+     */
+    private void scan(String delimiter, Predicate<Cells> consumer) throws IOException {
+        String records = SEPARATOR_LINE.matcher(text).find() ? "#" + text : text;
+        CSVFormat format =
+                CSVFormat.DEFAULT
+                        .builder()
+                        .setDelimiter(delimiter)
+                        .setCommentMarker('#')
+                        .setIgnoreEmptyLines(true)
+                        .setIgnoreSurroundingSpaces(true)
+                        .get();
+        try (CSVParser parser = CSVParser.parse(records, format)) {
+            Iterator<CSVRecord> rows = parser.iterator();
+            while (hasNext(rows, parser.getCurrentLineNumber())) {
+                var row = new Cells(parser.getCurrentLineNumber(), rows.next().toList());
+                if (!row.filled().isEmpty() && !consumer.test(row)) {
+                    return;
+                }
+            }
+        }
+    }
+
+    private static boolean hasNext(Iterator<CSVRecord> rows, long line) {
+        try {
+            return rows.hasNext();
+        } catch (UncheckedIOException e) {
+            throw new InvalidInputException(
+                    "the row after line "
+                            + line
+                            + " has a quote that does not fit: put a value with quotes in quotes,"
+                            + " and double those in it",
+                    e);
+        }
+    }
+
+    private static String trimmed(String cell) {
+        return PADDING.matcher(cell).replaceAll("");
+    }
+}

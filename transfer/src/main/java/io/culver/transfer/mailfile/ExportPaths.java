@@ -1,0 +1,158 @@
+package io.culver.transfer.mailfile;
+
+import io.culver.file.PrivateFiles;
+import io.culver.model.Octets;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Chooses the path of each mailbox in an export: the one that other programs expect, unless it is
+ * too long, invalid or taken.
+ */
+final class ExportPaths {
+    private static final Logger log = LoggerFactory.getLogger(ExportPaths.class);
+
+    /** The longest file name in octets, on most file systems. */
+    private static final int LEVEL_MAX = 255;
+
+    /** How many characters of the mailbox's name a replacement name begins with. */
+    private static final int KEPT = 20;
+
+    /** To mail programs, a directory that contains one of these is a Maildir. */
+    private static final Set<String> RESERVED = Set.of("cur", "new", "tmp");
+
+    /** What FAT, exFAT and Windows shares refuse in a name, or drop from its end. */
+    private static final Pattern NOT_ON_WINDOWS = Pattern.compile("[\"*:<>?\\\\|]|[^/][. ](/|$)");
+
+    private final Path root;
+    private final boolean allowsAllNames;
+    private final ExportIndex index;
+
+    /**
+     * @param parts the directories in the root that hold mail, besides those in the index
+     */
+    ExportPaths(Path root, List<String> parts) throws IOException {
+        this.root = root;
+        PrivateFiles.createDirectories(root);
+        this.allowsAllNames = allowsColon(root);
+        this.index = ExportIndex.in(root);
+        closeEarlierExport(parts);
+    }
+
+    private static boolean allowsColon(Path root) throws IOException {
+        // If no file can be written at all, as on a full disk, the export reports that later.
+        return canCreate(root, ExportIndex.FILE + ":probe")
+                || !canCreate(root, ExportIndex.FILE + "-probe");
+    }
+
+    private static boolean canCreate(Path root, String name) throws IOException {
+        try {
+            PrivateFiles.open(root.resolve(name)).close();
+        } catch (IOException | InvalidPathException _) {
+            return false;
+        }
+        Files.deleteIfExists(root.resolve(name));
+        return true;
+    }
+
+    /** Whether the file system takes the characters that Windows does not. */
+    boolean allowsAllNames() {
+        return allowsAllNames;
+    }
+
+    private boolean isAllowed(String place) {
+        return allowsAllNames || !NOT_ON_WINDOWS.matcher(place).find();
+    }
+
+    /**
+     * Withdraws other users' access to an earlier export. The root stays as it is, because it may
+     * hold other files.
+     */
+    private void closeEarlierExport(List<String> parts) throws IOException {
+        List<Path> written =
+                Stream.concat(parts.stream(), index.folders().keySet().stream())
+                        .flatMap(place -> path(place).stream())
+                        .filter(path -> !path.normalize().equals(root.normalize()))
+                        .toList();
+        List<Path> closed = PrivateFiles.close(written).closed();
+        if (!closed.isEmpty()) {
+            log.atInfo()
+                    .addKeyValue("directory", root)
+                    .addKeyValue("closed", closed.size())
+                    .log("Other users could read the earlier export; only its owner can now");
+        }
+    }
+
+    /**
+     * Returns the path of a mailbox, the same one in each export to this directory.
+     *
+     * @param preferred the path that other programs expect, from the root
+     * @param prefix the beginning of a replacement name
+     * @param ending the end of a replacement name
+     */
+    Path of(FoundFolder folder, String preferred, String prefix, String ending) throws IOException {
+        String place =
+                index.place(folder.name())
+                        .filter(it -> isAllowed(it) || path(it).filter(Files::exists).isPresent())
+                        .or(() -> Optional.of(preferred).filter(this::isFree))
+                        .orElseGet(() -> prefix + shortened(folder.name()) + ending);
+        Path path = root.resolve(place);
+        PrivateFiles.createDirectories(Optional.ofNullable(path.getParent()).orElse(root));
+        index.put(root, place, folder);
+        return path;
+    }
+
+    private boolean isFree(String place) {
+        if (path(place).isEmpty() || !isAllowed(place)) {
+            return false;
+        }
+        String within = place.endsWith(".mbox") ? place : place + "/cur/";
+        if (Debris.isIgnored(within) || Debris.copies(within).isPresent()) {
+            return false; // an import would pass over it
+        }
+        for (String level : place.split("/", -1)) {
+            boolean isTooLong = level.getBytes(StandardCharsets.UTF_8).length > LEVEL_MAX;
+            if (isTooLong || RESERVED.contains(level) || level.startsWith(ExportIndex.FILE)) {
+                return false;
+            }
+        }
+        int end = place.indexOf('/');
+        while (end >= 0) { // no directory above may be another mailbox or a file
+            String above = place.substring(0, end);
+            if (index.isTaken(above) || Files.isRegularFile(root.resolve(above))) {
+                return false;
+            }
+            end = place.indexOf('/', end + 1);
+        }
+        return !index.isTaken(place);
+    }
+
+    private Optional<Path> path(String place) {
+        try {
+            return Optional.of(root.resolve(place));
+        } catch (InvalidPathException notAscii) { // in the POSIX locale, Java allows ASCII only
+            return Optional.empty();
+        }
+    }
+
+    private static String shortened(String name) {
+        String plain = name.replaceAll("[^A-Za-z0-9 _-]", "_");
+        int end =
+                plain.offsetByCodePoints(
+                        0, Math.min(KEPT, plain.codePointCount(0, plain.length())));
+        return plain.substring(0, end)
+                + "~"
+                + ContentDigest.of(Octets.wrap(name.getBytes(StandardCharsets.UTF_8)))
+                        .substring(0, 12);
+    }
+}

@@ -1,0 +1,156 @@
+package io.culver.transfer.migration;
+
+import io.culver.file.DurableFiles;
+import io.culver.model.Flag;
+import io.culver.model.Flags;
+import io.culver.model.InternalDate;
+import io.culver.model.Uid;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The record of the messages that have been imported from one folder: an append-only file with a
+ * line for each message. Without it, messages that the owner has since deleted or moved here would
+ * be imported again. If the file is lost, the next run compares contents instead.
+ */
+final class MigratedMessages {
+    private static final String ADDED = "+";
+    private static final String REMOVED = "-";
+
+    /** Ends each line. A line without it was cut off when the process died, and is ignored. */
+    private static final String END = ".";
+
+    private final Path file;
+    private final Map<Key, Entry> entries = new HashMap<>();
+
+    private MigratedMessages(Path file) {
+        this.file = file;
+    }
+
+    static MigratedMessages read(Path file) throws IOException {
+        var migrated = new MigratedMessages(file);
+        if (Files.exists(file)) {
+            try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
+                lines.forEach(migrated::parse);
+            }
+        }
+        return migrated;
+    }
+
+    private void parse(String line) {
+        String[] words = line.split(" ", -1);
+        if (!words[words.length - 1].equals(END)) {
+            return;
+        }
+        try {
+            var key = new Key(Long.parseLong(words[1]), new Uid(Long.parseLong(words[2])));
+            if (words[0].equals(REMOVED)) {
+                entries.remove(key);
+            } else {
+                List<Flag> flags = new ArrayList<>();
+                for (int i = 6; i < words.length - 1; i++) {
+                    flags.add(Flag.of(words[i]));
+                }
+                entries.put(key, new Entry(key, words[3], words[4], words[5], Flags.copyOf(flags)));
+            }
+        } catch (IllegalArgumentException | IndexOutOfBoundsException _) {
+            // An invalid line counts as missing: its message is compared by content.
+        }
+    }
+
+    /**
+     * The entry of a message that the server lists. Size and date must match, too, because some
+     * servers renumber messages without a new UIDVALIDITY.
+     */
+    Optional<Entry> find(long validity, RemoteMessage listed) {
+        return Optional.ofNullable(entries.get(new Key(validity, listed.uid())))
+                .filter(it ->
+                        it.size.equals(Long.toString(listed.size()))
+                                && it.date.equals(seconds(listed)));
+    }
+
+    Collection<Entry> entries() {
+        return List.copyOf(entries.values());
+    }
+
+    static Entry entry(long validity, RemoteMessage message, String sha256, Flags flags) {
+        return new Entry(
+                new Key(validity, message.uid()),
+                Long.toString(message.size()),
+                seconds(message),
+                sha256,
+                flags);
+    }
+
+    private static String seconds(RemoteMessage message) {
+        return message.date()
+                .map(InternalDate::instant)
+                .map(it -> Long.toString(it.getEpochSecond()))
+                .orElse("none");
+    }
+
+    /**
+     * Records imported messages, and waits until that is on the disk.
+     *
+     * @param outdated earlier entries to remove, such as those of renumbered messages
+     */
+    void add(List<Entry> fresh, List<Entry> outdated) throws IOException {
+        boolean isNew = !Files.exists(file);
+        try (BufferedWriter out =
+                Files.newBufferedWriter(
+                        file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            for (Entry each : outdated) {
+                entries.remove(each.key);
+                out.write("\n" + REMOVED + " " + each.key + " " + END);
+            }
+            for (Entry each : fresh) {
+                entries.put(each.key, each);
+                out.write("\n" + ADDED + " " + each + " " + END);
+            }
+        }
+        if (isNew || !fresh.isEmpty() || !outdated.isEmpty()) {
+            DurableFiles.sync(file);
+        }
+        if (isNew) {
+            DurableFiles.syncName(file);
+        }
+    }
+
+    private record Key(long validity, Uid uid) {
+        @Override
+        public String toString() {
+            return validity + " " + uid.value();
+        }
+    }
+
+    /** An imported message, as the other server listed it. */
+    record Entry(Key key, String size, String date, String sha256, Flags flags) {
+        boolean hasUidValidity(long uidValidity) {
+            return key.validity() == uidValidity;
+        }
+
+        Entry with(Flags fresh) {
+            return new Entry(key, size, date, sha256, fresh);
+        }
+
+        @Override
+        public String toString() {
+            StringBuilder line = new StringBuilder();
+            line.append(key).append(' ').append(size).append(' ').append(date);
+            line.append(' ').append(sha256);
+            flags.forEach(flag -> line.append(' ').append(flag.name()));
+            return line.toString();
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.culver.transfer.migration;
+
+import io.culver.transfer.InvalidInputException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Properties;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/** The IMAP server to import from, and how connections to it are secured. */
+public record RemoteServer(String host, int port, Security security, Trust trust) {
+    private static final int PORT = 143;
+    private static final int TLS_PORT = 993;
+
+    /** When TLS begins. RFC 8314 §3 */
+    public enum Security {
+        /** With the connection. */
+        TLS,
+        /** After the STARTTLS command. */
+        STARTTLS,
+        /** Never: passwords can be read on the network. */
+        NONE
+    }
+
+    /** Which certificates are accepted. The first two also check the server's name. */
+    public sealed interface Trust {
+        /** Those signed by an authority that Java trusts. */
+        record JavaAuthorities() implements Trust {}
+
+        /** Those in this PEM file, and those signed by one in it. */
+        record Certificates(Path file) implements Trust {}
+
+        /** All. An attacker on the network can read the passwords. */
+        record AnyCertificate() implements Trust {}
+    }
+
+    /**
+     * Parses {@code imaps://host[:port]} or {@code imap://host[:port]}.
+     *
+     * @param isPlaintext whether {@code imap://} means no TLS instead of STARTTLS
+     * @throws InvalidInputException if the text is neither
+     */
+    public static RemoteServer parse(String text, boolean isPlaintext, Trust trust) {
+        URI uri;
+        try {
+            uri = new URI(text);
+        } catch (URISyntaxException _) {
+            throw notAServer(text);
+        }
+        String scheme = Optional.ofNullable(uri.getScheme()).orElse("").toLowerCase(Locale.ROOT);
+        boolean isTls = scheme.equals("imaps");
+        boolean isServer = uri.getHost() != null && uri.getUserInfo() == null;
+        if (!isServer || !(isTls || scheme.equals("imap")) || !uri.getPath().matches("/?")) {
+            throw notAServer(text);
+        }
+        if (isTls && isPlaintext) {
+            throw new InvalidInputException(
+                    text + " is never plaintext: give imap://, or leave out --insecure-plaintext");
+        }
+        int port = uri.getPort() > 0 ? uri.getPort() : isTls ? TLS_PORT : PORT;
+        String host = uri.getHost().replaceAll("[\\[\\]]", "");
+        Security plain = isPlaintext ? Security.NONE : Security.STARTTLS;
+        return new RemoteServer(host, port, isTls ? Security.TLS : plain, trust);
+    }
+
+    private static InvalidInputException notAServer(String text) {
+        return new InvalidInputException(
+                "not a server: " + text + " (give imaps://host[:port] or imap://host[:port])");
+    }
+
+    /** Adds Angus Mail's properties for TLS. */
+    void addTls(Properties properties, String prefix) throws IOException {
+        switch (trust) {
+            case Trust.JavaAuthorities() -> {
+                // The default.
+            }
+            case Trust.Certificates(Path file) -> {
+                properties.put(prefix + ".ssl.socketFactory", context(file).getSocketFactory());
+                // Otherwise a refused certificate is tried again with the default authorities.
+                properties.setProperty(prefix + ".socketFactory.fallback", "false");
+            }
+            case Trust.AnyCertificate() -> {
+                properties.setProperty(prefix + ".ssl.trust", "*");
+                properties.setProperty(prefix + ".ssl.checkserveridentity", "false");
+            }
+        }
+    }
+
+    private static SSLContext context(Path authorities) throws IOException {
+        try (InputStream in = Files.newInputStream(authorities)) {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (Certificate each :
+                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+                store.setCertificateEntry(Integer.toString(store.size()), each);
+            }
+            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context;
+        } catch (GeneralSecurityException e) {
+            throw new InvalidInputException(
+                    authorities + " has no certificates in PEM: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public String toString() {
+        return host + ":" + port;
+    }
+}
