@@ -1,0 +1,107 @@
+package io.culver.standalone.server;
+
+import io.culver.imap.ImapConfig;
+import io.culver.imap.ImapFrontend;
+import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.netty.Certificates;
+import io.culver.lmtp.LmtpConfig;
+import io.culver.lmtp.LmtpFrontend;
+import io.culver.model.OpId;
+import io.culver.proto.routing.Nodes;
+import io.culver.sieve.execution.Interpreter;
+import io.culver.sieve.execution.SieveLanguage;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.netty.SharedTransport;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Starts the servers that clients and MTAs connect to: IMAP with ManageSieve, and LMTP. */
+final class FrontendRoles {
+    private final ProcessParts process;
+    private final Settings settings;
+    private final Closers closers;
+    private Optional<ImapFrontend> imap = Optional.empty();
+    private Optional<InetSocketAddress> scripts = Optional.empty();
+    private Optional<LmtpFrontend> lmtp = Optional.empty();
+
+    FrontendRoles(ProcessParts process) {
+        this.process = process;
+        this.settings = process.settings();
+        this.closers = process.closers();
+    }
+
+    void startImap(Nodes mailbox) {
+        ImapConfig config =
+                ImapConfigs.config(
+                        settings.imap(),
+                        LoginConfigs.config(settings.login(), settings.oidc()),
+                        settings.login().clientAuthority(),
+                        settings.limits(),
+                        settings.guesses().limits());
+        process.warmUp();
+        ImapFrontend started =
+                new ImapFrontend(
+                        config, mailbox, this::opId, process.clock(), process.random(), process.meters(), process.tracing().tracer());
+        imap = Optional.of(closers.add(started));
+        started.address().ifPresent(it -> process.listens("imap", it));
+        started.tlsAddress().ifPresent(it -> process.listens("imaps", it));
+        if (settings.sieve().enabled()) {
+            InetSocketAddress address =
+                    Addresses.of(
+                            "culver.sieve", settings.imap().address(), settings.sieve().port());
+            scripts = Optional.of(started.serveScripts(address, new SieveLanguage()));
+            scripts.ifPresent(it -> process.listens("managesieve", it));
+        }
+    }
+
+    void startLmtp(Nodes mailbox) throws IOException {
+        LmtpConfig config = LmtpConfigs.config(settings.lmtp(), settings.limits(), process.data());
+        process.warmUp();
+        var transport = new SharedTransport(certificates());
+        lmtp =
+                Optional.of(
+                        closers.add(
+                                new LmtpFrontend(
+                                        config,
+                                        transport,
+                                        mailbox,
+                                        closers.add(new Interpreter(process.clock())),
+                                        LmtpConfigs.relay(settings.lmtp(), process.clock()),
+                                        this::opId,
+                                        process.clock(),
+                                        process.meters())));
+        lmtp.ifPresent(it -> process.listens("lmtp", it.address()));
+    }
+
+    /** Those of the IMAP server; a process without one loads them here. */
+    private Optional<Certificates> certificates() {
+        return imap.isPresent()
+                ? imap.get().certificates()
+                : ImapConfigs.certificate(settings.imap())
+                        .map(files ->
+                                closers.add(
+                                        new Certificates(
+                                                files,
+                                                FrontendLimits.CERTIFICATE_CHECK,
+                                                process.clock(),
+                                                process.meters())));
+    }
+
+    private OpId opId() {
+        return new OpId(new UUID(process.random().nextLong(), process.random().nextLong()));
+    }
+
+    Optional<ImapFrontend> imap() {
+        return imap;
+    }
+
+    Optional<InetSocketAddress> scripts() {
+        return scripts;
+    }
+
+    Optional<LmtpFrontend> lmtp() {
+        return lmtp;
+    }
+}

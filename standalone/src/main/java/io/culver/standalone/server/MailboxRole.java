@@ -1,0 +1,145 @@
+package io.culver.standalone.server;
+
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.grpc.PeerNodes;
+import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.login.Countries;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.usecase.Peers;
+import io.culver.model.QuotaLimits;
+import io.culver.proto.routing.NamedNodes;
+import io.culver.proto.routing.Nodes;
+import io.culver.proto.trust.ProcessRole;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.AdministrationFiles;
+import io.culver.standalone.config.ConfigurationException;
+import io.culver.standalone.config.HandoverSettings;
+import io.culver.standalone.config.MailboxSettings;
+import io.culver.standalone.config.Settings;
+import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Server;
+import io.grpc.ServerCredentials;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.Optional;
+
+/** Starts the mailbox service, and the port for the commands of operators. */
+final class MailboxRole {
+    private final ProcessParts process;
+    private final Settings settings;
+    private final Closers closers;
+    private final Tracing tracing;
+    private Optional<Administration> administration = Optional.empty();
+
+    MailboxRole(ProcessParts process) {
+        this.process = process;
+        this.settings = process.settings();
+        this.closers = process.closers();
+        this.tracing = process.tracing();
+    }
+
+    /** Starts a node that other processes call. */
+    void startNode() throws IOException {
+        ServiceTrust trust = process.trust(ProcessRole.MAILBOX);
+        MailboxSettings mailbox = settings.mailbox();
+        InetSocketAddress address =
+                Addresses.of("culver.mailbox", mailbox.address(), mailbox.port());
+        ServerCredentials credentials = trust.server("culver.mailbox.address", address);
+        var services = new ServiceNodes(process, trust);
+        NamedNodes search = SearchServiceClient.named(services.search(), process.clock());
+        HandoverSettings times = settings.handover();
+        Nodes nodes = services.mailbox();
+        var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), process.threads());
+        MailboxService service = service(new SearchServiceClient(search), peers);
+        var membership = new Membership(times, service.accountsInUse(), nodes, peers, process.meters());
+        process.warmUp();
+        Server server =
+                GrpcServers.network(
+                        address,
+                        credentials,
+                        trust.guarding(membership.beside(tracing.serving(service.services()))),
+                        service.threads());
+        closers.add(GrpcServers.closing(server, service::leave, membership::end));
+        closers.add(membership.join());
+        process.listens("mailbox", address);
+        startAdministration(service, search.nodes());
+    }
+
+    /** Starts a service that only this process calls, by an in-process channel of this name. */
+    void startInProcess(String name, Nodes search) throws IOException {
+        MailboxService service = service(new SearchServiceClient(search), Peers.NONE);
+        Server server =
+                GrpcServers.inProcess(
+                        name,
+                        tracing.serving(service.services()),
+                        new LocalCallThreads(
+                                EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
+                                service.threads()));
+        closers.add(GrpcServers.closing(server));
+        startAdministration(service, search);
+    }
+
+    private MailboxService service(SearchServiceClient search, Peers peers) {
+        Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
+        process.management().decide(
+                Management.STORE, new StoreProbe(it -> store.directory().find(it), process.threads()));
+        return closers.add(
+                new MailboxService(
+                        config(),
+                        store,
+                        search,
+                        peers,
+                        Identities.of(settings, process.clock(), closers),
+                        process.clock(),
+                        process.random(),
+                        process.meters(),
+                        tracing.tracer()));
+    }
+
+    private MailboxServiceConfig config() {
+        MailboxSettings mailbox = settings.mailbox();
+        QuotaLimits quota = settings.quota().limits();
+        try {
+            return MailboxServiceConfig.forThisMachine(
+                            mailbox.retention(),
+                            mailbox.sweptAccountsPerSecond(),
+                            mailbox.scannedMessages(),
+                            quota)
+                    .withDefaultDomain(settings.accounts().checkedDomain())
+                    .withAccountHeapPercent(mailbox.accountHeapPercent())
+                    .withScram(LoginConfigs.usesScram(settings.login()))
+                    .withCountries(countries(mailbox.countryDatabase()));
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static Countries countries(String file) {
+        try {
+            return file.isEmpty() ? Countries.NONE : Countries.read(Path.of(file));
+        } catch (IOException e) {
+            throw new ConfigurationException(
+                    "culver.mailbox.country-database: cannot read %s (%s)"
+                            .formatted(file, e.getMessage()),
+                    e);
+        }
+    }
+
+    private void startAdministration(MailboxService service, Nodes search) throws IOException {
+        var files = new AdministrationFiles(process.data());
+        var started = new Administration(files, service, search, process.random(), closers);
+        InetSocketAddress address =
+                Addresses.of(
+                        "culver.administration", "127.0.0.1", settings.administration().port());
+        started.listen(address, files);
+        administration = Optional.of(started);
+    }
+
+    /** A client for the operator's calls; empty before the service has started. */
+    Optional<AdministrationClient> administration() {
+        return administration.map(Administration::client);
+    }
+}

@@ -1,0 +1,101 @@
+package io.culver.standalone.server;
+
+import io.culver.proto.trust.ProcessRole;
+import io.culver.standalone.config.Role;
+import io.culver.standalone.config.Settings;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/** What all roles of one process share. */
+final class ProcessParts {
+    private final Settings settings;
+    private final Closers closers = new Closers();
+    private final SecureRandom random = new SecureRandom();
+    private final Clock clock = Clock.systemUTC();
+    private final MeterRegistry meters;
+    private final Tracing tracing;
+    private final Management management;
+    private final Map<String, InetSocketAddress> listening = new LinkedHashMap<>();
+
+    ProcessParts(Settings settings) {
+        this.settings = settings;
+        this.meters = settings.context().getBean(MeterRegistry.class);
+        this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
+        this.management = new Management(settings);
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    Role role() {
+        return Role.parse(settings.server().role());
+    }
+
+    Path data() {
+        return Path.of(settings.server().data());
+    }
+
+    /** Whatever a role starts is added here, and is stopped in the reverse order. */
+    Closers closers() {
+        return closers;
+    }
+
+    SecureRandom random() {
+        return random;
+    }
+
+    Clock clock() {
+        return clock;
+    }
+
+    MeterRegistry meters() {
+        return meters;
+    }
+
+    Tracing tracing() {
+        return tracing;
+    }
+
+    Management management() {
+        return management;
+    }
+
+    /** Records where a service listens, for the line that is logged at the start. */
+    void listens(String service, InetSocketAddress address) {
+        listening.put(service, address);
+    }
+
+    Map<String, InetSocketAddress> listening() {
+        return listening;
+    }
+
+    ServiceTrust trust(ProcessRole role) {
+        return ServiceTrust.of(settings.services(), role, clock, meters, closers);
+    }
+
+    /**
+     * Runs before the node accepts calls; other nodes of its role serve in the meantime. A process
+     * with all roles skips this: it is alone, so its users would only wait longer.
+     */
+    void warmUp() {
+        if (settings.server().warmUp() && role() != Role.ALL) {
+            WarmUp.run();
+        }
+    }
+
+    /** Virtual threads that end with the process. */
+    Executor threads() {
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        closers.add(threads::shutdown);
+        return threads;
+    }
+}

@@ -1,0 +1,51 @@
+package io.culver.standalone.server;
+
+import io.culver.proto.routing.Nodes;
+import io.culver.proto.routing.Ring;
+import io.culver.proto.trust.ProcessRole;
+import io.culver.standalone.config.ConfigurationException;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
+import java.time.Duration;
+
+/** Connects a process to the nodes of another service. */
+final class ServiceNodes {
+    /** The longest time between two attempts to reach a lost node. */
+    private static final Duration RECONNECTION = Duration.ofSeconds(5);
+
+    private final ProcessParts process;
+    private final ServiceTrust trust;
+
+    ServiceNodes(ProcessParts process, ServiceTrust trust) {
+        this.process = process;
+        this.trust = trust;
+    }
+
+    Nodes mailbox() {
+        String target = process.settings().mailbox().target();
+        return connect(ProcessRole.MAILBOX, "culver.mailbox.target", target);
+    }
+
+    Nodes search() {
+        String target = process.settings().search().target();
+        return connect(ProcessRole.SEARCH, "culver.search.target", target);
+    }
+
+    private Nodes connect(ProcessRole service, String key, String target) {
+        NettyChannelBuilder builder = GrpcServers.networkChannel(target, trust.channel(service));
+        Ring ring =
+                service == ProcessRole.MAILBOX ? Nodes.weightedRing(builder) : Nodes.ring(builder);
+        ManagedChannel channel;
+        try {
+            channel = builder.build();
+        } catch (IllegalArgumentException wrong) {
+            throw new ConfigurationException(
+                    key + " is " + target + ": " + wrong.getMessage(), wrong);
+        }
+        Reconnection.keepTrying(channel, RECONNECTION, process.random());
+        process.closers().add(GrpcServers.closing(channel));
+        var _ = channel.getState(true); // connects now: the ring is read before the first call
+        RouteMetrics.register(service.toString(), ring, process.meters());
+        return Nodes.of(process.tracing().calling(channel), ring);
+    }
+}
