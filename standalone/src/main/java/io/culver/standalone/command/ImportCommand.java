@@ -105,7 +105,11 @@ public final class ImportCommand implements Callable<Integer> {
         long octets = 0;
         for (Path path : paths) {
             MailSource source =
-                    MailSource.of(path, !root.isInbox(), Optional.ofNullable(nameCharset), Clock.systemUTC());
+                    MailSource.of(
+                            path,
+                            !root.isInbox(),
+                            Optional.ofNullable(nameCharset),
+                            Clock.systemUTC());
             sources.add(source);
             TerminalText.println(out, path + ": " + source.describe());
             octets += source.size().octets();

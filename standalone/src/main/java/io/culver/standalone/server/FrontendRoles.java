@@ -43,7 +43,13 @@ final class FrontendRoles {
         process.warmUp();
         ImapFrontend started =
                 new ImapFrontend(
-                        config, mailbox, this::opId, process.clock(), process.random(), process.meters(), process.tracing().tracer());
+                        config,
+                        mailbox,
+                        this::opId,
+                        process.clock(),
+                        process.random(),
+                        process.meters(),
+                        process.tracing().tracer());
         imap = Optional.of(closers.add(started));
         started.address().ifPresent(it -> process.listens("imap", it));
         started.tlsAddress().ifPresent(it -> process.listens("imaps", it));

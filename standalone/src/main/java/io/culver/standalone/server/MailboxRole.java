@@ -54,7 +54,8 @@ final class MailboxRole {
         Nodes nodes = services.mailbox();
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), process.threads());
         MailboxService service = service(new SearchServiceClient(search), peers);
-        var membership = new Membership(times, service.accountsInUse(), nodes, peers, process.meters());
+        var membership =
+                new Membership(times, service.accountsInUse(), nodes, peers, process.meters());
         process.warmUp();
         Server server =
                 GrpcServers.network(
@@ -84,8 +85,10 @@ final class MailboxRole {
 
     private MailboxService service(SearchServiceClient search, Peers peers) {
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
-        process.management().decide(
-                Management.STORE, new StoreProbe(it -> store.directory().find(it), process.threads()));
+        process.management()
+                .decide(
+                        Management.STORE,
+                        new StoreProbe(it -> store.directory().find(it), process.threads()));
         return closers.add(
                 new MailboxService(
                         config(),

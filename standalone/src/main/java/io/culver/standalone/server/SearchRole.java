@@ -46,11 +46,7 @@ final class SearchRole {
         process.warmUp();
         Server server =
                 GrpcServers.network(
-                        address,
-                        credentials,
-                        trust.guarding(
-                                served(service)),
-                        process.threads());
+                        address, credentials, trust.guarding(served(service)), process.threads());
         closers.add(GrpcServers.closing(server));
         process.listens("search", address);
     }
@@ -70,7 +66,9 @@ final class SearchRole {
     }
 
     private SearchService service(SearchConfig config, Nodes mailbox) {
-        return closers.add(SearchService.start(config, mailbox, process.clock(), process.random(), process.meters()));
+        return closers.add(
+                SearchService.start(
+                        config, mailbox, process.clock(), process.random(), process.meters()));
     }
 
     private SearchConfig config() {

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.Secret;
-import io.culver.transfer.InvalidInputException;
+import io.culver.standalone.config.ConfigurationException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,7 +31,7 @@ class PasswordOptionTest {
     @Test
     void saysWhatToDoWithoutATerminal() {
         var option = new PasswordOption();
-        var refusal = assertThrows(InvalidInputException.class, option::get);
+        var refusal = assertThrows(ConfigurationException.class, option::get);
         assertEquals("no password: give --password-file or --password", refusal.getMessage());
     }
 }

@@ -100,13 +100,12 @@ public final class ListFile {
     /**
      * Visits all rows.
      *
-     * @throws InvalidInputException if the file is a JSON array, or has no valid header although
-     *     it needs one, or a quote is not closed
+     * @throws InvalidInputException if the file is a JSON array, or has no valid header although it
+     *     needs one, or a quote is not closed
      */
     public void visit(Visitor visitor) throws IOException {
         if (text.stripLeading().startsWith("[")) {
-            throw new InvalidInputException(
-                    "a JSON array: write each object on a line of its own");
+            throw new InvalidInputException("a JSON array: write each object on a line of its own");
         }
         if (text.stripLeading().startsWith("{")) {
             long number = 0;

@@ -37,10 +37,7 @@ public final class SourceChanges {
      * @param root the mailbox for messages that are in no folder of the source
      */
     public SourceChanges(
-            ServiceConnection client,
-            AccountId account,
-            MailboxName root,
-            RandomGenerator random) {
+            ServiceConnection client, AccountId account, MailboxName root, RandomGenerator random) {
         this.mail = new AccountMail(client.channel(), account, random);
         this.folders = new ImportedFolders(mail, root);
     }

@@ -21,7 +21,7 @@ final class MailFiles implements MailSource {
     private final Survey survey;
     private final FolderPlan plan;
 
-    /** See {@link MailSource#of(Path, boolean, Optional)}. */
+    /** See {@link MailSource#of(Path, boolean, Optional, Clock)}. */
     MailFiles(Path path, boolean isWholeInRoot, Optional<Charset> charset, Clock clock)
             throws IOException {
         this.path = path;

@@ -3,8 +3,8 @@
  *
  * <p>An import reads a source twice. {@code Survey} scans all files for their {@code FileFormat};
  * {@code Triage} decides which are mail, and {@code FolderPlan} maps these to folders; then {@code
- * Reading} passes folders and messages to a {@link io.culver.transfer.mailfile.MailVisitor}.
- * {@code MessageStart} decides what begins a message. An export writes to a {@link
+ * Reading} passes folders and messages to a {@link io.culver.transfer.mailfile.MailVisitor}. {@code
+ * MessageStart} decides what begins a message. An export writes to a {@link
  * io.culver.transfer.mailfile.MailSink}.
  */
 @NullMarked

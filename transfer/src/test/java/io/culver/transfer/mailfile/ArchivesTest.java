@@ -194,12 +194,17 @@ class ArchivesTest {
         byte[] german =
                 new FileSet().with("Büro/1.eml", mail("x")).zip(it -> it.setEncoding("IBM437"));
         assertEquals(List.of("Büro: x"), read("a.zip", german).places());
-        assertTrue(MailSource.of(folder.resolve("a.zip"), Clock.systemUTC()).describe().contains("--name-charset"));
+        assertTrue(
+                MailSource.of(folder.resolve("a.zip"), Clock.systemUTC())
+                        .describe()
+                        .contains("--name-charset"));
 
         byte[] russian =
                 new FileSet().with("Счета/1.eml", mail("x")).zip(it -> it.setEncoding("IBM866"));
         Path file = Files.write(folder.resolve("b.zip"), russian);
-        MailSource source = MailSource.of(file, false, Optional.of(Charset.forName("IBM866")), Clock.systemUTC());
+        MailSource source =
+                MailSource.of(
+                        file, false, Optional.of(Charset.forName("IBM866")), Clock.systemUTC());
         assertEquals(List.of("Счета: x"), Collected.from(source).places());
     }
 

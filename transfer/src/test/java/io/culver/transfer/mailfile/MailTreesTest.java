@@ -36,7 +36,9 @@ class MailTreesTest {
                 List.of("Archives/2019: old", ": in", ": in too", "Sent: out"), found.places());
         assertEquals(List.of(), found.damaged);
         assertEquals(List.of(folder + "/photo.jpg: is not mail"), found.skipped);
-        assertEquals("Thunderbird profile: 4 folders, 0.0 MiB", MailSource.of(folder, Clock.systemUTC()).describe());
+        assertEquals(
+                "Thunderbird profile: 4 folders, 0.0 MiB",
+                MailSource.of(folder, Clock.systemUTC()).describe());
     }
 
     /** Skipped for root, who can read all files. */

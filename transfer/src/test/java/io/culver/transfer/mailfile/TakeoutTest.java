@@ -74,6 +74,7 @@ class TakeoutTest {
                 "From 1@xxx Fri May 23 16:35:53 +0000 2025\nX-GM-THRID: 1\nX-Gmail-Labels: "
                         + labels
                         + "\nSubject: one\n\nOne.\n\n");
-        return Collected.from(MailSource.of(file, isWholeInRoot, Optional.empty(), Clock.systemUTC()));
+        return Collected.from(
+                MailSource.of(file, isWholeInRoot, Optional.empty(), Clock.systemUTC()));
     }
 }
