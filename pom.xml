@@ -22,6 +22,8 @@
     <module>sieve</module>
     <module>testkit/cassandra</module>
     <module>testkit</module>
+    <module>storage</module>
+    <module>accounts</module>
     <module>mailbox-service</module>
     <module>search-service</module>
     <module>frontend-imap</module>
@@ -107,6 +109,16 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-testkit-cassandra</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-accounts</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

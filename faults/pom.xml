@@ -39,6 +39,11 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-accounts</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-mailbox-service</artifactId>
       <scope>runtime</scope>
     </dependency>

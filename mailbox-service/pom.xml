@@ -9,9 +9,13 @@
   </parent>
 
   <artifactId>culver-mailbox-service</artifactId>
-  <description>Owner of mailboxes, UIDs, flags, mod-sequences and message bytes; the directory of accounts.</description>
+  <description>Owner of mailboxes, UIDs, flags, mod-sequences and message bytes.</description>
 
   <dependencies>
+    <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-accounts</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.culver</groupId>
       <artifactId>culver-mail-model</artifactId>
@@ -21,28 +25,16 @@
       <artifactId>culver-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-storage</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
       <groupId>com.github.luben</groupId>
       <artifactId>zstd-jni</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.maxmind.db</groupId>
-      <artifactId>maxmind-db</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.unboundid</groupId>
-      <artifactId>unboundid-ldapsdk</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>commons-codec</groupId>
-      <artifactId>commons-codec</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>
@@ -65,16 +57,8 @@
       <artifactId>opentelemetry-api</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.opentelemetry.instrumentation</groupId>
-      <artifactId>opentelemetry-cassandra-4.4</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.apache.cassandra</groupId>
       <artifactId>java-driver-core</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
     <dependency>
       <groupId>org.pcollections</groupId>
@@ -83,10 +67,6 @@
     <dependency>
       <groupId>org.roaringbitmap</groupId>
       <artifactId>RoaringBitmap</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.rocksdb</groupId>
-      <artifactId>rocksdbjni</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -115,11 +95,6 @@
     <dependency>
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-sdk</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>no.nav.security</groupId>
-      <artifactId>mock-oauth2-server</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -34,6 +34,14 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-accounts</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-storage</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-mailbox-service</artifactId>
     </dependency>
     <dependency>

@@ -96,6 +96,11 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-accounts</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-mailbox-service</artifactId>
       <scope>test</scope>
     </dependency>

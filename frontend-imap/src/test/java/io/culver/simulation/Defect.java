@@ -1,5 +1,6 @@
 package io.culver.simulation;
 
+import io.culver.imap.host.ReplacedPort;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Store;
 import io.culver.simulation.time.Scheduler;
@@ -27,7 +28,9 @@ record Defect(
     }
 
     static Defect ofLog(String name, BiFunction<Scheduler, AccountLog, AccountLog> log) {
-        return ofStore(name, (scheduler, it) -> it.with(log.apply(scheduler, it.accountLog())));
+        return ofStore(
+                name,
+                (scheduler, it) -> ReplacedPort.in(it, log.apply(scheduler, it.accountLog())));
     }
 
     static <Q> Defect ofRequest(String name, Class<Q> type, UnaryOperator<Q> change) {

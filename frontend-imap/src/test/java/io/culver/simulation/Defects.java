@@ -2,10 +2,11 @@ package io.culver.simulation;
 
 import com.google.protobuf.ByteString;
 import io.culver.imap.host.ForwardingLog;
+import io.culver.imap.host.ReplacedPort;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.BlobStore;
-import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
@@ -53,7 +54,8 @@ final class Defects {
                 Defect.ofLog("checkpoint replaced without comparison", UncheckedInstall::new),
                 Defect.ofStore(
                         "lost chunk acknowledged",
-                        (scheduler, it) -> it.with(new LostChunks(scheduler, it.blobs()))),
+                        (scheduler, it) ->
+                                ReplacedPort.in(it, new LostChunks(scheduler, it.blobs()))),
                 opIdIgnored(),
                 staleRows(),
                 eventsLost(),

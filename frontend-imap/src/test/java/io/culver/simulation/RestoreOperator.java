@@ -1,7 +1,7 @@
 package io.culver.simulation;
 
 import io.culver.mailbox.codec.EntryCodec;
-import io.culver.mailbox.usecase.RestoreMail;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.simulation.disk.SharedStore;

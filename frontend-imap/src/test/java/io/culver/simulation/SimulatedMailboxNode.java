@@ -1,34 +1,34 @@
 package io.culver.simulation;
 
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.contents.DescribeContents;
+import io.culver.mailbox.contents.FetchRows;
+import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.grpc.ChangesGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.Streaming;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.search.OrderMessages;
+import io.culver.mailbox.search.SearchMessages;
+import io.culver.mailbox.search.SortKeys;
+import io.culver.mailbox.search.TextAnswers;
+import io.culver.mailbox.search.TextScan;
+import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.AclIdentifiers;
-import io.culver.mailbox.usecase.Announcements;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.DamagedContents;
-import io.culver.mailbox.usecase.DeleteContents;
-import io.culver.mailbox.usecase.DescribeContents;
-import io.culver.mailbox.usecase.FetchRows;
-import io.culver.mailbox.usecase.NewMailNotices;
-import io.culver.mailbox.usecase.OrderMessages;
-import io.culver.mailbox.usecase.Peers;
-import io.culver.mailbox.usecase.ReadContents;
-import io.culver.mailbox.usecase.RestoreMail;
-import io.culver.mailbox.usecase.SearchMessages;
-import io.culver.mailbox.usecase.SharedListing;
-import io.culver.mailbox.usecase.SortKeys;
-import io.culver.mailbox.usecase.TextAnswers;
-import io.culver.mailbox.usecase.TextScan;
-import io.culver.mailbox.usecase.TextSearch;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.watch.Announcements;
+import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.mailbox.watch.Watches;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailError;
@@ -158,12 +158,12 @@ final class SimulatedMailboxNode implements AutoCloseable {
                         new ReadContents(store, threads, damages),
                         search,
                         new OrderMessages(search, keys));
-        var groups = new Groups(store);
+        var groups = new Groups(store.accounts());
         return List.of(
                 new AcceptAnyPassword(),
                 new MailboxesGrpcService(
                         owners,
-                        new AclIdentifiers(store, threads),
+                        new AclIdentifiers(store.accounts(), threads),
                         new SharedListing(owners, _ -> false, threads)),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, threads));

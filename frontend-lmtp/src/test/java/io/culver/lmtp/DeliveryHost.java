@@ -1,14 +1,14 @@
 package io.culver.lmtp;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.file.PrivateFiles;
 import io.culver.lmtp.grpc.GrpcMailStore;
 import io.culver.lmtp.store.MailStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -159,7 +159,9 @@ final class DeliveryHost implements AutoCloseable {
     void addAccount(String login, String... mailboxes) {
         var account = new AccountId(UUID.randomUUID());
         store.accountLog().create(account);
-        store.directory().add(new DirectoryEntry(new LoginName(login), account, PasswordHash.NONE));
+        store.accounts()
+                .directory()
+                .add(new DirectoryEntry(new LoginName(login), account, PasswordHash.NONE));
         for (String mailbox : mailboxes) {
             var _ =
                     mailboxes()
@@ -200,13 +202,15 @@ final class DeliveryHost implements AutoCloseable {
     }
 
     private ByteString id(String login) {
-        return IdCodec.encode(store.directory().find(new LoginName(login)).orElseThrow().account());
+        return IdCodec.encode(
+                store.accounts().directory().find(new LoginName(login)).orElseThrow().account());
     }
 
     /** Refuses logins to an account. */
     void disable(String login) {
-        DirectoryEntry entry = store.directory().find(new LoginName(login)).orElseThrow();
-        store.directory().replace(entry, entry.withDisabled(true));
+        DirectoryEntry entry =
+                store.accounts().directory().find(new LoginName(login)).orElseThrow();
+        store.accounts().directory().replace(entry, entry.withDisabled(true));
     }
 
     /** The messages of a mailbox, in their order. */

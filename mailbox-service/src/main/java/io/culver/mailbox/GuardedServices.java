@@ -2,11 +2,11 @@ package io.culver.mailbox;
 
 import io.culver.mailbox.grpc.AdministrationLog;
 import io.culver.mailbox.grpc.AdministrationToken;
-import io.culver.mailbox.grpc.CallingFrontEnd;
 import io.culver.mailbox.grpc.MetricsInterceptor;
 import io.culver.mailbox.grpc.TokenInterceptor;
 import io.culver.proto.ErrorInterceptor;
 import io.culver.proto.log.ReceivedFacts;
+import io.culver.proto.server.CallingFrontEnd;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;

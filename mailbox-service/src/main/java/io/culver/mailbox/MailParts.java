@@ -1,7 +1,14 @@
 package io.culver.mailbox;
 
-import io.culver.mailbox.directory.Accounts;
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.AccountService;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.contents.DescribeContents;
+import io.culver.mailbox.contents.FetchRows;
+import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.grpc.AccountMovesGrpcService;
 import io.culver.mailbox.grpc.AdministrationGrpcService;
 import io.culver.mailbox.grpc.ChangesGrpcService;
@@ -9,26 +16,22 @@ import io.culver.mailbox.grpc.FiltersGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.Streaming;
+import io.culver.mailbox.history.AccountHistory;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.search.OrderMessages;
+import io.culver.mailbox.search.SearchMessages;
+import io.culver.mailbox.search.SortKeys;
+import io.culver.mailbox.search.TextAnswers;
+import io.culver.mailbox.search.TextScan;
+import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.AccountHistory;
-import io.culver.mailbox.usecase.AclIdentifiers;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.DamagedContents;
-import io.culver.mailbox.usecase.DescribeContents;
-import io.culver.mailbox.usecase.FetchRows;
-import io.culver.mailbox.usecase.NewMailNotices;
-import io.culver.mailbox.usecase.OrderMessages;
-import io.culver.mailbox.usecase.ReadContents;
-import io.culver.mailbox.usecase.RestoreMail;
-import io.culver.mailbox.usecase.SearchMessages;
-import io.culver.mailbox.usecase.SharedListing;
-import io.culver.mailbox.usecase.SortKeys;
-import io.culver.mailbox.usecase.TextAnswers;
-import io.culver.mailbox.usecase.TextScan;
-import io.culver.mailbox.usecase.TextSearch;
-import io.culver.mailbox.usecase.VerifyAccount;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.mailbox.upkeep.VerifyAccount;
+import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.mailbox.watch.Watches;
 import io.culver.model.DataSize;
 import io.grpc.BindableService;
 import io.grpc.Context;
@@ -40,16 +43,26 @@ final class MailParts {
     private final NodeEnvironment node;
     private final AccountOwners owners;
     private final Store store;
+    private final Accounts accounts;
+    private final AccountStore accountStore;
+    private final Groups groups;
     private final ExecutorService threads;
     private final Streaming streaming;
     private final NewMailNotices notices;
     private final DamagedContents damages;
     private final MessagesGrpcService.UseCases messages;
 
-    MailParts(NodeEnvironment node, AccountOwners owners, TextSearch textSearch) {
+    MailParts(
+            NodeEnvironment node,
+            AccountService accountService,
+            AccountOwners owners,
+            TextSearch textSearch) {
         this.node = node;
         this.owners = owners;
         store = node.store();
+        accounts = accountService.accounts();
+        accountStore = accountService.store();
+        groups = accounts.groups();
         threads = node.threads().calls();
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
@@ -81,23 +94,30 @@ final class MailParts {
     List<BindableService> forNodes(Watches watches) {
         var shared = new SharedListing(owners, node.peers()::belongsElsewhere, threads);
         return List.of(
-                new MailboxesGrpcService(owners, new AclIdentifiers(store, threads), shared),
+                new MailboxesGrpcService(owners, new AclIdentifiers(accountStore, threads), shared),
                 new FiltersGrpcService(owners, node.clock()),
-                new MessagesGrpcService(owners, new Groups(store), messages, streaming),
-                new ChangesGrpcService(owners, new Groups(store), watches, threads));
+                new MessagesGrpcService(owners, groups, messages, streaming),
+                new ChangesGrpcService(owners, groups, watches, threads));
     }
 
-    List<BindableService> forOperators(Accounts accounts) {
+    List<BindableService> forOperators() {
         return List.of(
                 new AdministrationGrpcService(
                         accounts,
+                        new MailSettings(accounts, owners, node.random()),
                         new VerifyAccount(owners, store, damages),
                         new RestoreMail(owners, store.messages(), notices, node.random()),
-                        new AccountHistory(owners, new Groups(store)),
+                        new AccountHistory(owners, groups),
                         store.backup(),
                         streaming,
                         threads),
                 new AccountMovesGrpcService(
-                        accounts.names(), owners, store, streaming, threads, node.random()));
+                        accounts.names(),
+                        owners,
+                        store,
+                        accountStore,
+                        streaming,
+                        threads,
+                        node.random()));
     }
 }

@@ -1,10 +1,9 @@
 package io.culver.mailbox;
 
-import io.culver.mailbox.directory.Accounts;
-import io.culver.mailbox.directory.EquivalentNames;
-import io.culver.mailbox.directory.IdentitySources;
-import io.culver.mailbox.directory.NameForms;
-import io.culver.mailbox.directory.SharedWithAnyone;
+import io.culver.accounts.AccountEnvironment;
+import io.culver.accounts.AccountService;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.GrantCheck;
 import io.culver.mailbox.grpc.IndexesGrpcService;
@@ -19,16 +18,16 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.AccountRemoval;
-import io.culver.mailbox.usecase.Announcements;
-import io.culver.mailbox.usecase.DeleteContents;
-import io.culver.mailbox.usecase.IndexCopies;
-import io.culver.mailbox.usecase.Peers;
-import io.culver.mailbox.usecase.ResyncAccounts;
-import io.culver.mailbox.usecase.SweepRounds;
-import io.culver.mailbox.usecase.TextSearch;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.upkeep.AccountLogLifecycle;
+import io.culver.mailbox.upkeep.AccountRemoval;
+import io.culver.mailbox.upkeep.ResyncAccounts;
+import io.culver.mailbox.upkeep.SweepRounds;
+import io.culver.mailbox.watch.Announcements;
+import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
 import io.culver.mailbox.work.Workload;
 import io.culver.proto.routing.Nodes;
@@ -53,7 +52,7 @@ public final class MailboxService implements AutoCloseable {
     private final NodeThreads threads = new NodeThreads();
     private final AccountOwners owners;
     private final Watches watches;
-    private final DirectoryParts directory;
+    private final AccountService accounts;
     private final Function<Nodes, BindableService> searchAdministration;
     private final GuardedServices services;
 
@@ -92,7 +91,7 @@ public final class MailboxService implements AutoCloseable {
      */
     public MailboxService(
             MailboxServiceConfig config,
-            Store plainStore,
+            Store store,
             TextSearch textSearch,
             Peers peers,
             IdentitySources identities,
@@ -100,8 +99,6 @@ public final class MailboxService implements AutoCloseable {
             RandomGenerator random,
             MeterRegistry meters,
             Tracer tracer) {
-        var forms = new NameForms(config.defaultDomain());
-        Store store = SharedWithAnyone.in(EquivalentNames.in(plainStore, forms), clock);
         var node = new NodeEnvironment(config, store, peers, threads, clock, random, meters);
         owners = owners(node, new OwnerMetrics(meters, tracer));
         var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
@@ -111,30 +108,31 @@ public final class MailboxService implements AutoCloseable {
         var streaming = new Streaming(threads.calls());
         var files = new FileChunks(store.blobs(), threads.calls());
         var indexCopies = new IndexCopies(store.indexManifests(), files, clock, random);
-        directory = new DirectoryParts(node, identities, owners, watches, indexCopies);
-        Accounts accounts = directory.accounts();
-        var mail = new MailParts(node, owners, textSearch);
+        accounts = accounts(node, identities, indexCopies);
+        var mail = new MailParts(node, accounts, owners, textSearch);
         startSweeping(node, indexCopies, background);
         var forNodes = new ArrayList<>(mail.forNodes(watches));
-        forNodes.addAll(directory.forNodes());
+        forNodes.addAll(accounts.forNodes());
         forNodes.add(new SweepingGrpcService(owners::sweep, config.sweptPerSecond() > 0));
         forNodes.add(new IndexesGrpcService(indexCopies, streaming));
-        var forOperators = new ArrayList<>(mail.forOperators(accounts));
-        forOperators.addAll(directory.forOperators());
+        var forOperators = new ArrayList<>(mail.forOperators());
+        forOperators.addAll(accounts.forOperators());
         searchAdministration =
-                nodes -> new SearchAdministrationGrpcService(accounts, owners, nodes, streaming);
+                nodes ->
+                        new SearchAdministrationGrpcService(
+                                accounts.accounts(), owners, nodes, streaming);
         var checks =
                 List.of(
                         new WorkInterceptor(workload),
                         new MisroutedCalls(peers, meters),
-                        new GrantCheck(directory.grants(), clock, meters));
+                        new GrantCheck(accounts.grants(), clock, meters));
         services = new GuardedServices(forNodes, forOperators, checks, meters);
     }
 
     private AccountOwners owners(NodeEnvironment node, OwnerMetrics metrics) {
         Store store = node.store();
         MailboxServiceConfig config = node.config();
-        var accounts =
+        var all =
                 new AccountOwners(
                         new OwnerEnvironment(
                                 store.accountLog(),
@@ -150,8 +148,27 @@ public final class MailboxService implements AutoCloseable {
                                 LogBounds.STANDARD,
                                 config.standardQuota()),
                         config.accountHeap());
-        ResyncAccounts.afterLoss(store, accounts, node.random());
-        return accounts;
+        ResyncAccounts.afterLoss(store, store.accounts().directory(), all, node.random());
+        return all;
+    }
+
+    private AccountService accounts(
+            NodeEnvironment node, IdentitySources identities, IndexCopies indexCopies) {
+        Store store = node.store();
+        return new AccountService(
+                node.config().accounts(),
+                store.accounts(),
+                identities,
+                new AccountLogLifecycle(
+                        store.accountLog(), owners, indexCopies::forget, threads.calls()),
+                new AccountEnvironment(
+                        watches.sessions(),
+                        node.peers()::heldLogins,
+                        threads.calls(),
+                        new Streaming(threads.calls()),
+                        node.clock(),
+                        node.random(),
+                        node.meters()));
     }
 
     private void followOtherNodes(Peers peers) {
@@ -166,9 +183,13 @@ public final class MailboxService implements AutoCloseable {
         if (perSecond > 0) {
             var rounds =
                     new SweepRounds(
-                            node.store().directory(),
+                            accounts.store().directory(),
                             owners,
-                            new AccountRemoval(node.store(), owners, indexCopies),
+                            new AccountRemoval(
+                                    node.store().retentions(),
+                                    accounts.accounts().deletion(),
+                                    owners,
+                                    indexCopies),
                             node.peers(),
                             node.clock(),
                             time -> Step.pause(0, () -> threads.pause(time)),
@@ -228,7 +249,7 @@ public final class MailboxService implements AutoCloseable {
     public void close() {
         threads.stopBackgroundWork();
         owners.close();
-        directory.close();
+        accounts.close();
         threads.close();
     }
 }

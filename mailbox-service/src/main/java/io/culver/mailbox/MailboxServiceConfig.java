@@ -1,13 +1,10 @@
 package io.culver.mailbox;
 
-import io.culver.mailbox.directory.Passwords;
-import io.culver.mailbox.login.Countries;
+import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.history.Countries;
 import io.culver.model.DataSize;
 import io.culver.model.QuotaLimits;
-import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Clock;
 import java.time.Duration;
-import java.util.random.RandomGenerator;
 
 /**
  * The settings of the mailbox service.
@@ -188,8 +185,8 @@ public record MailboxServiceConfig(
                 standardQuota);
     }
 
-    /** Creates the hashing of passwords with these threads and memory. */
-    Passwords passwords(Clock clock, RandomGenerator random, MeterRegistry meters) {
-        return new Passwords(clock, random, hashMemory, hashingThreads, meters);
+    /** The settings of accounts and logins. */
+    AccountsConfig accounts() {
+        return new AccountsConfig(hashingThreads, hashMemory, defaultDomain, scram, countries);
     }
 }

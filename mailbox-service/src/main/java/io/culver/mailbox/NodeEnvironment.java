@@ -1,7 +1,7 @@
 package io.culver.mailbox;
 
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.Peers;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.random.RandomGenerator;

@@ -31,13 +31,9 @@ final class NodeThreads implements AutoCloseable {
 
     /** Runs a task that does not block at this rate. */
     void every(Duration period, Runnable task) {
-        every(period, period, task);
-    }
-
-    void every(Duration first, Duration period, Runnable task) {
         var _ =
                 timer.scheduleAtFixedRate(
-                        task, first.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
+                        task, period.toMillis(), period.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /**

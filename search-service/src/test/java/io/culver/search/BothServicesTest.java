@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.codec.StoredIndexCodec;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.IndexManifest;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -126,7 +126,9 @@ class BothServicesTest {
         mailboxServer = serve(mailboxName, mailbox.threads(), mailbox.services());
         startSearch(withCopies());
         store.accountLog().create(ANNE);
-        store.directory().add(new DirectoryEntry(LOGIN, ANNE, new PasswordHash("$none$")));
+        store.accounts()
+                .directory()
+                .add(new DirectoryEntry(LOGIN, ANNE, new PasswordHash("$none$")));
         createMailbox();
     }
 
@@ -389,7 +391,7 @@ class BothServicesTest {
         stopSearch();
         assertTrue(store.indexManifests().find(ANNE).isPresent());
         store.accountLog().close(ANNE);
-        assertTrue(store.directory().delete(LOGIN, Instant.EPOCH));
+        assertTrue(store.accounts().directory().delete(LOGIN, Instant.EPOCH));
         startSearch(withCopies());
         eventually(() -> !Files.exists(index));
         assertEquals(Optional.empty(), store.indexManifests().find(ANNE));

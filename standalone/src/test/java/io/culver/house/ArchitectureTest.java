@@ -1,8 +1,10 @@
 package io.culver.house;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -13,6 +15,8 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.store.Store;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -111,6 +115,68 @@ class ArchitectureTest {
     }
 
     @Test
+    void accountsKnowNoMailAndStorageKnowsNeither() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage("io.culver.accounts..", "io.culver.storage..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..",
+                                "io.culver.search..",
+                                "io.culver.imap..",
+                                "io.culver.lmtp.."));
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(
+                                "io.culver.storage..",
+                                "io.culver.search..",
+                                "io.culver.imap..",
+                                "io.culver.lmtp..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage("io.culver.accounts.."));
+    }
+
+    /** Classes that build a node or open a store may see more, and a move carries all records. */
+    @Test
+    void theMailSideSeesFewClassesOfAccounts() {
+        String seen =
+                "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
+                        + "|Grants|Grant|OpenSessions|RevokedLogins"
+                        + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
+                        + "|SharingRecords)";
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.mailbox.*..")
+                        .and()
+                        .resideOutsideOfPackage("io.culver.mailbox.move")
+                        .and()
+                        .haveNameNotMatching(
+                                ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes|AccountPartCodec)(\\$.*)?")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver.accounts..")
+                                        .and(not(nameMatching(".*\\." + seen + "(\\$.*)?")))));
+    }
+
+    /** All others use {@code AccountService.store}, which knows the forms of a name. */
+    @Test
+    void onlyTheServiceTakesAccountsFromTheStore() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.mailbox..")
+                        .and()
+                        .doNotBelongToAnyOf(MailboxService.class)
+                        .should()
+                        .callMethod(Store.class, "accounts"));
+    }
+
+    @Test
     void contractsStayAtTheEdge() {
         check(
                 noClasses()
@@ -128,7 +194,7 @@ class ArchitectureTest {
     @Test
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
-        home("com.nimbusds..", "..token..");
+        home("com.nimbusds..", "..oidc..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
         home("io.netty..", "..netty..");
@@ -170,7 +236,13 @@ class ArchitectureTest {
                         .resideInAnyPackage(
                                 "io.culver.mailbox.store..",
                                 "io.culver.mailbox.owner..",
-                                "io.culver.mailbox.usecase..",
+                                "io.culver.mailbox.contents..",
+                                "io.culver.mailbox.history..",
+                                "io.culver.mailbox.peer..",
+                                "io.culver.mailbox.search..",
+                                "io.culver.mailbox.sharing..",
+                                "io.culver.mailbox.upkeep..",
+                                "io.culver.mailbox.watch..",
                                 "io.culver.mailbox.grpc..",
                                 "io.grpc.."));
     }
@@ -186,6 +258,17 @@ class ArchitectureTest {
     @Test
     void packagesHaveNoCycles() {
         slices().matching("io.culver.(**)").should().beFreeOfCycles().check(classes);
+    }
+
+    @Test
+    void codecsOfMailKnowNoStore() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.mailbox.codec..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage("io.culver.mailbox.store.."));
     }
 
     @Test
@@ -267,7 +350,10 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAnyPackage("io.culver.mailbox.store", "io.culver.imap.store")
+                        .resideInAnyPackage(
+                                "io.culver.accounts.store",
+                                "io.culver.mailbox.store",
+                                "io.culver.imap.store")
                         .should()
                         .dependOnClassesThat()
                         .areAssignableTo(CompletableFuture.class)

@@ -69,6 +69,8 @@ class OperatorPagesTest {
         Set<String> limits =
                 Stream.of(
                                 io.culver.imap.limits.ClientLimit.values(),
+                                io.culver.accounts.limits.AccountLimit.values(),
+                                io.culver.storage.StorageLimit.values(),
                                 io.culver.mailbox.limits.MailboxLimit.values(),
                                 io.culver.search.limits.SearchLimits.Exceeded.values())
                         .flatMap(Stream::of)

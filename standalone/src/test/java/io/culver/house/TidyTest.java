@@ -179,8 +179,8 @@ class TidyTest {
 
     private static boolean isTable(Path path) {
         String name = path.toString();
-        return name.contains("mailbox-service/src/main/")
-                && name.contains("/store/")
+        return name.contains("/src/main/")
+                && name.matches(".*/io/culver/(storage|\\w+/store)/.*")
                 && name.endsWith("Table.java");
     }
 

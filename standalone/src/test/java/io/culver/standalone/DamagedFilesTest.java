@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.file.PrivateFiles;
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LoggedLines;
+import io.culver.storage.UnusableStoreException;
 import io.culver.testkit.disk.FileDamage;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;

@@ -3,7 +3,6 @@ package io.culver.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.embedded.EmbeddedConfig;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
@@ -11,6 +10,7 @@ import io.culver.model.EmailId;
 import io.culver.model.Octets;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
+import io.culver.storage.embedded.EmbeddedConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package io.culver.faults.storm;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
 import io.culver.imap.admission.AdmissionConfig;
@@ -12,8 +14,6 @@ import io.culver.imap.protocol.LoginConfig;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -130,7 +130,7 @@ final class StormHost implements AutoCloseable {
     private void addAccount(LoginName login) {
         var account = new AccountId(UUID.randomUUID());
         store.accountLog().create(account);
-        store.directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
+        store.accounts().directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
         UUID op = UUID.randomUUID();
         ByteBuffer id = ByteBuffer.allocate(2 * Long.BYTES);
         id.putLong(op.getMostSignificantBits()).putLong(op.getLeastSignificantBits()).flip();

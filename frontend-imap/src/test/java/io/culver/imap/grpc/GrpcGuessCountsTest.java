@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.grpc.AdmissionGrpcService;
+import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.model.Secret;
 import io.culver.model.admission.Guess;
 import io.culver.model.admission.Guess.Outcome;

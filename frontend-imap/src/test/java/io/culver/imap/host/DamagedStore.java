@@ -1,7 +1,7 @@
 package io.culver.imap.host;
 
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.BlobStore;
-import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -29,7 +29,7 @@ public final class DamagedStore extends ForwardingLog {
 
     public DamagedStore(Store store) {
         super(store.accountLog());
-        ports = store.with(this).with(new Blobs(store.blobs()));
+        ports = ReplacedPort.in(ReplacedPort.in(store, this), new Blobs(store.blobs()));
     }
 
     /** The store with the damage. */

@@ -1,8 +1,8 @@
 package io.culver.imap.host;
 
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
-import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;

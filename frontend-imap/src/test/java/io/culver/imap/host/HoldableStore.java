@@ -20,7 +20,7 @@ public final class HoldableStore {
 
     /** The store with the delays. */
     Store ports() {
-        return memory.with(messages);
+        return ReplacedPort.in(memory, messages);
     }
 
     /**

@@ -1,15 +1,15 @@
 package io.culver.imap.host;
 
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.credential.ScramSha256;
+import io.culver.accounts.domain.ExtraCredential.ScramKeys;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
-import io.culver.mailbox.credential.AccountCredential.ScramKeys;
-import io.culver.mailbox.credential.ScramSha256;
-import io.culver.mailbox.directory.Credentials;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -70,7 +70,7 @@ public final class MailboxNode implements AutoCloseable {
             ScramSha256.keys(
                     Secret.of(CulverHost.PASSWORD),
                     Octets.wrap("0123456789abcdef".getBytes(StandardCharsets.US_ASCII)),
-                    MailboxLimits.SCRAM_ITERATIONS,
+                    AccountLimits.SCRAM_ITERATIONS,
                     ScramSha256.hash(
                             Octets.wrap(PASSWORD_HASH.phc().getBytes(StandardCharsets.US_ASCII))));
 
@@ -110,8 +110,8 @@ public final class MailboxNode implements AutoCloseable {
     public AccountId addAccount(LoginName login) {
         var account = new AccountId(UUID.randomUUID());
         store.accountLog().create(account);
-        store.directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
-        var _ = new Credentials(store.credentials()).add(account, SCRAM_KEYS);
+        store.accounts().directory().add(new DirectoryEntry(login, account, PASSWORD_HASH));
+        var _ = new CredentialRepository(store.accounts().credentials()).add(account, SCRAM_KEYS);
         return account;
     }
 

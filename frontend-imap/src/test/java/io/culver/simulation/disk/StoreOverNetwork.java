@@ -1,9 +1,9 @@
 package io.culver.simulation.disk;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -26,13 +26,9 @@ public final class StoreOverNetwork {
                 snapshots(disk, link),
                 messages(disk, link),
                 blobs(disk, link),
-                disk.store().directory(),
-                disk.store().credentials(),
-                disk.store().logins(),
                 disk.store().indexManifests(),
-                disk.store().grants(),
-                disk.store().sharing(),
                 disk.store().retentions(),
+                disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),
                 () -> {});

@@ -1,6 +1,5 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.OpWindow.Remembered;
 import io.culver.mailbox.domain.RequestDigest;
@@ -13,6 +12,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 
 /** Encodes remembered requests and their answers. */

@@ -1,11 +1,11 @@
 package io.culver.mailbox.codec;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.model.Octets;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.List;
 
 /** Encodes archives: copies of log entries, which are kept after the log is trimmed. */

@@ -1,12 +1,11 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.Keywords;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Messages;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.OwnSeen;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.Flag;
 import io.culver.model.Octets;
 import io.culver.proto.AclCodec;
@@ -17,6 +16,7 @@ import io.culver.proto.NameCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.NewMailbox;
 import io.culver.mailbox.domain.NewMessage;
@@ -19,6 +18,7 @@ import io.culver.proto.QuotaCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.storage.v1.EntryProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;

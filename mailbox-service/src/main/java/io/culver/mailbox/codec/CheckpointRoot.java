@@ -2,9 +2,9 @@ package io.culver.mailbox.codec;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.OpWindow;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.EntryHash;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;

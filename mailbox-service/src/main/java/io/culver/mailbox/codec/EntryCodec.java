@@ -1,6 +1,5 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.RequestDigest;
 import io.culver.model.Actor;
@@ -8,6 +7,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.Octets;
 import io.culver.proto.IdCodec;
 import io.culver.proto.storage.v1.EntryProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 
 /** Encodes log entries. */

@@ -1,12 +1,11 @@
 package io.culver.mailbox.codec;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.OpWindow;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.EntryHash;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
@@ -17,6 +16,7 @@ import io.culver.proto.NameCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.QuotaCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,7 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.InternalDate;
 import io.culver.model.MessageRow;
 import io.culver.model.MessageRows;
@@ -11,6 +10,7 @@ import io.culver.model.Octets;
 import io.culver.model.Uid;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;

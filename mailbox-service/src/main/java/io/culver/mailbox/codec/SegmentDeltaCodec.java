@@ -1,14 +1,14 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.Flags;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;

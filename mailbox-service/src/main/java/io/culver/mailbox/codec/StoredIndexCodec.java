@@ -1,6 +1,5 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.StoredIndex;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -11,6 +10,7 @@ import io.culver.model.Octets;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.storage.v1.IndexProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 import java.util.Optional;
 

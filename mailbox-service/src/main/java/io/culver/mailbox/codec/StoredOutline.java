@@ -1,18 +1,18 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.OpWindow;
 import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.RecentOps;
 import io.culver.mailbox.limits.MemoryLimits;
-import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.storage.v1.CheckpointProto;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -24,9 +24,9 @@ import java.util.Optional;
  * @param tailOctets approximate size of the entries since the checkpoint
  */
 public record StoredOutline(Outline outline, Optional<EntryHash> hash, long tailOctets) {
-    /** Whether this is the account at that head. */
-    public boolean isAt(Head head) {
-        return outline.state().seq().equals(head.seq()) && hash.equals(head.hash());
+    /** Whether this is the account after the entry with this number and hash. */
+    public boolean isAt(ModSeq seq, Optional<EntryHash> lastHash) {
+        return outline.state().seq().equals(seq) && hash.equals(lastHash);
     }
 
     /** The octets to store; absent if they are too many. */

@@ -1,6 +1,6 @@
 package io.culver.mailbox.codec;
 
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.ObjectId;
 
 /**
  * The identity of a stored segment.

@@ -2,7 +2,7 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.MailboxState;

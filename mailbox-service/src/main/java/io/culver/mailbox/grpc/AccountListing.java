@@ -1,9 +1,10 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.directory.Accounts;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.Parallel;
-import io.culver.mailbox.store.DirectoryEntry;
+import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -26,13 +27,19 @@ final class AccountListing {
     private static final int PAGE = 200;
 
     private final Accounts accounts;
+    private final MailSettings settings;
     private final Executor threads;
     private final boolean hasQuotas;
     private final boolean hasLastLogins;
     private final String suffix;
 
-    AccountListing(Accounts accounts, Executor threads, ListAccountsRequest request) {
+    AccountListing(
+            Accounts accounts,
+            MailSettings settings,
+            Executor threads,
+            ListAccountsRequest request) {
         this.accounts = accounts;
+        this.settings = settings;
         this.threads = threads;
         hasQuotas = request.getQuota();
         hasLastLogins = request.getLastLogin();
@@ -71,7 +78,7 @@ final class AccountListing {
             DirectoryEntry entry, Map<AccountId, Instant> lastLogins) {
         var response = encode(entry, lastLogins);
         try {
-            response.setQuota(QuotaCodec.encode(accounts.quota(entry.account())));
+            response.setQuota(QuotaCodec.encode(settings.quota(entry.account())));
         } catch (MailException e) {
             if (e.error() == MailError.UNAVAILABLE) {
                 throw e;

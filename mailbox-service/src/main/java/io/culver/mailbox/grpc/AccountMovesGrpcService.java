@@ -1,11 +1,12 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.directory.AccountNames;
+import io.culver.accounts.directory.AccountNames;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.move.AccountReader;
 import io.culver.mailbox.move.AccountWriter;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
@@ -19,6 +20,7 @@ import io.culver.proto.mailbox.v1.ReadAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountResponse;
 import io.culver.proto.mailbox.v1.WriteAccountResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,6 +33,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private final AccountNames names;
     private final AccountOwners owners;
     private final Store store;
+    private final AccountStore accounts;
     private final AccountReader reader;
     private final Streaming streaming;
     private final Executor threads;
@@ -43,16 +46,18 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
             AccountNames names,
             AccountOwners owners,
             Store store,
+            AccountStore accounts,
             Streaming streaming,
             Executor threads,
             RandomGenerator random) {
         this.names = names;
         this.owners = owners;
         this.store = store;
+        this.accounts = accounts;
         this.streaming = streaming;
         this.threads = threads;
         this.random = random;
-        reader = new AccountReader(owners, store);
+        reader = new AccountReader(owners, store, accounts);
     }
 
     @Override
@@ -83,7 +88,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     public StreamObserver<AccountParts> writeAccount(
             StreamObserver<WriteAccountResponse> response) {
         return new AccountWriteStream(
-                new AccountWriter(owners, store, arriving, threads, random), response);
+                new AccountWriter(owners, store, accounts, arriving, threads, random), response);
     }
 
     @Override

@@ -1,14 +1,14 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.move.AccountPart;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.ObjectId;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.RetentionSetting;
-import io.culver.mailbox.store.StoredCredential;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import io.culver.proto.IdCodec;

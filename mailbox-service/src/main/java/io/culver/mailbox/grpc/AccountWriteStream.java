@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import io.culver.mailbox.move.AccountWriter;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.WriteAccountResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 
 /**

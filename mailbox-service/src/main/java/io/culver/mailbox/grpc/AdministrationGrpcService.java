@@ -1,14 +1,14 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.directory.Accounts;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.history.AccountHistory;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.Parallel;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.StoreBackup;
-import io.culver.mailbox.usecase.AccountHistory;
-import io.culver.mailbox.usecase.RestoreMail;
-import io.culver.mailbox.usecase.VerifyAccount;
+import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -62,6 +62,8 @@ import io.culver.proto.mailbox.v1.UndeleteMessagesRequest;
 import io.culver.proto.mailbox.v1.UndeleteMessagesResponse;
 import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountResponse;
+import io.culver.proto.server.Unary;
+import io.culver.storage.StoreBackup;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
@@ -75,6 +77,7 @@ import java.util.function.Consumer;
 /** The gRPC service {@code culver.mailbox.v1.Administration}. */
 public final class AdministrationGrpcService extends AdministrationGrpc.AdministrationImplBase {
     private final Accounts accounts;
+    private final MailSettings settings;
     private final VerifyAccount verify;
     private final RestoreMail restoreMail;
     private final AccountHistory history;
@@ -84,6 +87,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
 
     public AdministrationGrpcService(
             Accounts accounts,
+            MailSettings settings,
             VerifyAccount verify,
             RestoreMail restoreMail,
             AccountHistory history,
@@ -91,6 +95,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
             Streaming streaming,
             Executor threads) {
         this.accounts = accounts;
+        this.settings = settings;
         this.verify = verify;
         this.restoreMail = restoreMail;
         this.history = history;
@@ -194,7 +199,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
     @Override
     public void listAccounts(
             ListAccountsRequest request, StreamObserver<ListAccountsResponse> responses) {
-        streaming.answer(responses, new AccountListing(accounts, threads, request)::send);
+        streaming.answer(responses, new AccountListing(accounts, settings, threads, request)::send);
     }
 
     @Override
@@ -202,9 +207,9 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
             DeleteAccountRequest request, StreamObserver<DeleteAccountResponse> response) {
         LoginName login = NameCodec.loginName(request.getLogin());
         if (request.getNow()) {
-            accounts.deleteNow(login);
+            accounts.deletion().deleteNow(login);
         } else {
-            accounts.delete(login);
+            accounts.deletion().delete(login);
         }
         Unary.answer(response, DeleteAccountResponse.getDefaultInstance());
     }
@@ -212,7 +217,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
     @Override
     public void undeleteAccount(
             UndeleteAccountRequest request, StreamObserver<UndeleteAccountResponse> response) {
-        accounts.undelete(NameCodec.loginName(request.getLogin()));
+        accounts.deletion().undelete(NameCodec.loginName(request.getLogin()));
         Unary.answer(response, UndeleteAccountResponse.getDefaultInstance());
     }
 
@@ -226,14 +231,14 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
                         .setLogin(entry.login().value())
                         .addAllAliases(NameCodec.encode(entry.aliases()))
                         .setDisabled(entry.isDisabled())
-                        .setRetention(accounts.retention(entry.account()).toMillis());
+                        .setRetention(settings.retention(entry.account()).toMillis());
         accounts.lastLogin(entry.account()).ifPresent(it -> found.setLastLogin(it.toEpochMilli()));
         Unary.answer(response, found.build());
     }
 
     @Override
     public void setQuota(SetQuotaRequest request, StreamObserver<SetQuotaResponse> response) {
-        accounts.setQuota(
+        settings.setQuota(
                 NameCodec.loginName(request.getLogin()),
                 QuotaCodec.decode(request.getSettingsList()));
         Unary.answer(response, SetQuotaResponse.getDefaultInstance());
@@ -242,7 +247,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
     @Override
     public void setRetention(
             SetRetentionRequest request, StreamObserver<SetRetentionResponse> response) {
-        accounts.setRetention(
+        settings.setRetention(
                 NameCodec.loginName(request.getLogin()),
                 request.hasPeriod()
                         ? Optional.of(Duration.ofMillis(request.getPeriod()))
@@ -253,7 +258,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
     @Override
     public void renewUidValidity(
             RenewUidValidityRequest request, StreamObserver<RenewUidValidityResponse> response) {
-        accounts.renewUidValidity(NameCodec.loginName(request.getLogin()));
+        settings.renewUidValidity(NameCodec.loginName(request.getLogin()));
         Unary.answer(response, RenewUidValidityResponse.getDefaultInstance());
     }
 

@@ -1,8 +1,8 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.Upload;
 import io.culver.model.AccountUse;
 import io.culver.model.AppendResult;
 import io.culver.model.InternalDate;
@@ -20,6 +20,7 @@ import io.culver.proto.NumberCodec;
 import io.culver.proto.ResultCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

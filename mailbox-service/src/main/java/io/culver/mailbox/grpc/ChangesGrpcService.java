@@ -1,11 +1,11 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.watch.Watches;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
 import io.culver.model.Actor;
@@ -35,6 +35,8 @@ import io.culver.proto.mailbox.v1.VanishedRequest;
 import io.culver.proto.mailbox.v1.VanishedResponse;
 import io.culver.proto.mailbox.v1.WatchRequest;
 import io.culver.proto.mailbox.v1.WatchResponse;
+import io.culver.proto.server.CallingFrontEnd;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.Executor;

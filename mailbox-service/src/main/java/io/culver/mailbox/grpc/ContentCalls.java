@@ -1,9 +1,9 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.mailbox.contents.DescribeContents;
+import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.DescribeContents;
-import io.culver.mailbox.usecase.ReadContents;
 import io.culver.model.AccountId;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;

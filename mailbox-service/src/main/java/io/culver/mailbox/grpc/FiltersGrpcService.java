@@ -9,6 +9,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RememberResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.time.Clock;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.culver.mailbox.domain.Grant;
-import io.culver.mailbox.grant.Grants;
+import io.culver.accounts.domain.Grant;
+import io.culver.accounts.session.Grants;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

@@ -1,16 +1,16 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.DescribeContents;
+import io.culver.mailbox.contents.FetchRows;
+import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.DescribeContents;
-import io.culver.mailbox.usecase.FetchRows;
-import io.culver.mailbox.usecase.OrderMessages;
-import io.culver.mailbox.usecase.ReadContents;
-import io.culver.mailbox.usecase.SearchMessages;
+import io.culver.mailbox.search.OrderMessages;
+import io.culver.mailbox.search.SearchMessages;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.MailboxId;
@@ -51,6 +51,7 @@ import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.StoreResponse;
 import io.culver.proto.mailbox.v1.ThreadRequest;
 import io.culver.proto.mailbox.v1.ThreadResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 

@@ -3,7 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.usecase.Peers;
+import io.culver.mailbox.peer.Peers;
 import io.culver.proto.IdCodec;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;

@@ -1,8 +1,10 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.accounts.grpc.PeerHeldLogins;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.Peers;
-import io.culver.mailbox.usecase.SweepShare;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -80,7 +82,7 @@ public final class PeerNodes implements Peers {
     public boolean sweep(AccountId account) {
         try {
             return SweepingGrpc.newBlockingStub(nodes.of(account))
-                    .withDeadlineAfter(MailboxLimits.SWEEP_CALL)
+                    .withDeadlineAfter(RetentionLimits.SWEEP_CALL)
                     .sweep(SweepRequest.newBuilder().setAccountId(IdCodec.encode(account)).build())
                     .getSwept();
         } catch (StatusRuntimeException e) {

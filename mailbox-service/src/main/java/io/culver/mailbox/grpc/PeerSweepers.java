@@ -1,7 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.SweepShare;
+import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;

@@ -1,7 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.directory.Accounts;
+import io.culver.accounts.directory.Accounts;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
@@ -22,6 +22,7 @@ import io.culver.proto.search.v1.RebuildResponse;
 import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.search.v1.VerifyRequest;
 import io.culver.proto.search.v1.VerifyResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.StreamObserver;

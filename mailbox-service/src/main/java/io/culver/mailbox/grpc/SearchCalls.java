@@ -1,8 +1,8 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.OrderMessages;
-import io.culver.mailbox.usecase.SearchMessages;
+import io.culver.mailbox.limits.OrderingLimits;
+import io.culver.mailbox.search.OrderMessages;
+import io.culver.mailbox.search.SearchMessages;
 import io.culver.model.AccountUse;
 import io.culver.model.MailboxId;
 import io.culver.model.SearchCriteria;
@@ -25,6 +25,7 @@ import io.culver.proto.mailbox.v1.SortRequest;
 import io.culver.proto.mailbox.v1.SortResponse;
 import io.culver.proto.mailbox.v1.ThreadRequest;
 import io.culver.proto.mailbox.v1.ThreadResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
 import java.util.function.Consumer;
@@ -149,7 +150,7 @@ final class SearchCalls {
     private static <T> void inBatches(List<T> all, Consumer<List<T>> out) {
         int first = 0;
         do {
-            int end = Math.min(first + MailboxLimits.ORDERED_PER_RESPONSE, all.size());
+            int end = Math.min(first + OrderingLimits.ORDERED_PER_RESPONSE, all.size());
             out.accept(all.subList(first, end));
             first = end;
         } while (first < all.size());

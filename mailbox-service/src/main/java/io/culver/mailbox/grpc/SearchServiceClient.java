@@ -5,7 +5,7 @@ import io.culver.mailbox.domain.TextMatches;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
-import io.culver.mailbox.usecase.TextSearch;
+import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;

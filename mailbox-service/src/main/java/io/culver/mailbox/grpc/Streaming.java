@@ -2,13 +2,14 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.MessageLite;
 import io.culver.mailbox.work.Step;
+import io.culver.proto.server.Streams;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /** Runs the handlers of streaming calls, each on a thread of its own. */
-public final class Streaming {
+public final class Streaming implements Streams {
     private final Executor threads;
 
     /**
@@ -20,12 +21,9 @@ public final class Streaming {
         this.threads = threads;
     }
 
-    /**
-     * Starts the handler and returns. The handler receives a consumer that sends responses and
-     * blocks, without holding a place, while the caller does not read them. The handler ends the
-     * stream by returning or by throwing.
-     */
-    <R> void answer(StreamObserver<R> observer, Consumer<Consumer<R>> handler) {
+    /** A handler holds no place while its caller does not read. */
+    @Override
+    public <R> void answer(StreamObserver<R> observer, Consumer<Consumer<R>> handler) {
         answer(observer, false, handler);
     }
 

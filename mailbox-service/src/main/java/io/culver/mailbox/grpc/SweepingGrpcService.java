@@ -7,6 +7,7 @@ import io.culver.proto.mailbox.v1.SweepResponse;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
+import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.function.Predicate;
 

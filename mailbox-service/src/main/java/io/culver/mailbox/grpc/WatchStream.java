@@ -1,9 +1,9 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.usecase.FrontEndSessions;
-import io.culver.mailbox.usecase.Notice;
-import io.culver.mailbox.usecase.Watch;
+import io.culver.mailbox.watch.FrontEndSessions;
+import io.culver.mailbox.watch.Notice;
+import io.culver.mailbox.watch.Watch;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;

@@ -15,6 +15,7 @@ import io.culver.proto.mailbox.v1.WeightsGrpc;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
+import io.culver.proto.server.Unary;
 import io.grpc.Context;
 import io.grpc.Deadline;
 import io.grpc.stub.ServerCallStreamObserver;

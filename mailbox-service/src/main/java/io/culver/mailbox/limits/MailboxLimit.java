@@ -12,15 +12,10 @@ import java.time.Duration;
 public enum MailboxLimit {
     OVERLOAD(MailError.UNAVAILABLE, "The node is overloaded"),
     ACCOUNT_CALLS(MailError.UNAVAILABLE, "The account has too many calls at once"),
-    SLOW_STORE(MailError.UNAVAILABLE, "The store answers too slowly"),
     QUEUED_REQUESTS(MailError.UNAVAILABLE, "The account is busy"),
     QUEUE_TIME(MailError.UNAVAILABLE, "The account is busy"),
     LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),
     COMMIT_OCTETS(MailError.LIMIT, "Too many messages at once"),
-    HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
-    ALIASES(MailError.LIMIT, "The account has too many aliases"),
-    APP_PASSWORDS(MailError.LIMIT, "Too many app passwords"),
-    GROUPS(MailError.LIMIT, "The user is in too many groups"),
     WATCHED_ACCOUNTS(MailError.LIMIT, "Too many accounts in one Watch"),
 
     ACCOUNT_HEAP(MailError.LIMIT, "The account is too large for the server's memory"),

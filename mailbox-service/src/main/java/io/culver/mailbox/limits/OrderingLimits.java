@@ -3,7 +3,7 @@ package io.culver.mailbox.limits;
 import io.culver.model.DataSize;
 import java.time.Duration;
 
-/** How many SORT and THREAD commands of which size a node runs at once. */
+/** The bounds of SORT and THREAD: how many commands a node runs at once, and what each reads. */
 public final class OrderingLimits {
     /** Messages that are ordered without a turn: about a millisecond. */
     public static final int SMALL_MESSAGES = 1_000;
@@ -29,6 +29,27 @@ public final class OrderingLimits {
 
     /** How long a command waits for a turn before it is refused. */
     public static final Duration WAIT = Duration.ofSeconds(30);
+
+    /** Characters of a text that SORT or THREAD compares: the longest legal line. */
+    public static final int SORT_KEY_LENGTH = 998;
+
+    /** Message ids that THREAD uses of one References field: the last ones. */
+    public static final int REFERENCES = 100;
+
+    /** Message ids that one THREAD uses: about 70 octets of heap each. */
+    public static final int THREADED_REFERENCES = 2_000_000;
+
+    /** Octets that are searched for References in a header that is too long for the metadata. */
+    public static final int SORTED_HEADER_OCTETS = 256 * 1024;
+
+    /** How long the sort keys of a mailbox are cached after their last use. */
+    public static final Duration SORT_KEYS_AGE = Duration.ofMinutes(10);
+
+    /** Messages read between two progress reports of a SORT or THREAD. */
+    public static final int KEYS_PER_PROGRESS = 1_000;
+
+    /** UIDs in one Sort or Thread response: about 300 KB. */
+    public static final int ORDERED_PER_RESPONSE = 50_000;
 
     private OrderingLimits() {}
 }

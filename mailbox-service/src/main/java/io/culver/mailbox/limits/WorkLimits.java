@@ -43,8 +43,5 @@ public final class WorkLimits {
     /** Budgets apply for this long after a command of an account that is within its own. */
     public static final Duration OTHERS_ACTIVE = Duration.ofSeconds(1);
 
-    /** The time to wait after a refusal because the store is slow. */
-    public static final Duration SLOW_STORE_WAIT = Duration.ofSeconds(30);
-
     private WorkLimits() {}
 }

@@ -1,11 +1,11 @@
 package io.culver.mailbox.move;
 
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.codec.meta.StoredMeta;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.RetentionSetting;
-import io.culver.mailbox.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;

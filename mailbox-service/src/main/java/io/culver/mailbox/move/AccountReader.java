@@ -1,16 +1,18 @@
 package io.culver.mailbox.move;
 
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.MetaPage;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
@@ -35,10 +37,12 @@ import org.roaringbitmap.longlong.LongIterator;
 public final class AccountReader {
     private final AccountOwners owners;
     private final Store store;
+    private final AccountStore accounts;
 
-    public AccountReader(AccountOwners owners, Store store) {
+    public AccountReader(AccountOwners owners, Store store, AccountStore accounts) {
         this.owners = owners;
         this.store = store;
+        this.accounts = accounts;
     }
 
     /**
@@ -145,7 +149,7 @@ public final class AccountReader {
                 out.accept(end(entry, head));
                 return;
             }
-            if (attempt == MailboxLimits.LOAD_ATTEMPTS) {
+            if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
                 throw new MailException(
                         MailError.UNAVAILABLE, "The account changes too fast to be read");
             }
@@ -198,7 +202,7 @@ public final class AccountReader {
         for (ModSeq last = head.floor(); head.seq().isAfter(last); ) {
             List<Octets> entries = new ArrayList<>();
             for (LogEntry it :
-                    store.accountLog().entries(account, last, MailboxLimits.LOG_PAGE_ENTRIES)) {
+                    store.accountLog().entries(account, last, CheckpointLimits.LOG_PAGE_ENTRIES)) {
                 if (!it.seq().isAfter(head.seq())) {
                     entries.add(it.entry());
                 }
@@ -212,13 +216,13 @@ public final class AccountReader {
     }
 
     private AccountPart.End end(DirectoryEntry entry, Head head) {
-        Optional<StoredLogins> logins = store.logins().find(entry.account());
+        Optional<StoredLogins> logins = accounts.logins().find(entry.account());
         return new AccountPart.End(
                 entry,
                 head.seq(),
                 head.hash(),
                 head.checkpoint(),
-                store.credentials().list(entry.account()),
+                accounts.credentials().list(entry.account()),
                 logins.map(StoredLogins::logins),
                 logins.flatMap(StoredLogins::last),
                 store.retentions().find(entry.account()));

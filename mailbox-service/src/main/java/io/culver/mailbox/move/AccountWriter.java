@@ -1,20 +1,21 @@
 package io.culver.mailbox.move;
 
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
-import io.culver.mailbox.directory.Accounts;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.store.AccountDirectory;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
-import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.StoredCredential;
-import io.culver.mailbox.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
@@ -47,6 +48,7 @@ public final class AccountWriter {
 
     private final AccountOwners owners;
     private final Store store;
+    private final AccountStore accounts;
     private final Set<AccountId> arriving;
     private final RandomGenerator random;
     private final PendingWrites writes;
@@ -70,11 +72,13 @@ public final class AccountWriter {
     public AccountWriter(
             AccountOwners owners,
             Store store,
+            AccountStore accounts,
             Set<AccountId> arriving,
             Executor threads,
             RandomGenerator random) {
         this.owners = owners;
         this.store = store;
+        this.accounts = accounts;
         this.arriving = arriving;
         this.random = random;
         writes = new PendingWrites(threads);
@@ -133,7 +137,7 @@ public final class AccountWriter {
     }
 
     private void requireFree(LoginName name, AccountId id) {
-        Optional<DirectoryEntry> taken = store.directory().find(name);
+        Optional<DirectoryEntry> taken = accounts.directory().find(name);
         if (taken.isPresent()) {
             throw taken.get().account().equals(id)
                     ? isHere()
@@ -158,7 +162,7 @@ public final class AccountWriter {
     /** Whether the account exists, maybe under another name. */
     private boolean isListed(AccountId id) {
         List<AccountId> found = new ArrayList<>();
-        store.directory()
+        accounts.directory()
                 .forEach(entry -> {
                     if (entry.account().equals(id)) {
                         found.add(id);
@@ -172,10 +176,10 @@ public final class AccountWriter {
             owners.close(id);
         }
         owners.remove(id, () -> {});
-        store.credentials().deleteAll(id);
-        store.logins().delete(id);
+        accounts.credentials().deleteAll(id);
+        accounts.logins().delete(id);
         store.retentions().delete(id);
-        store.directory().forgetDeletion(id);
+        accounts.directory().forgetDeletion(id);
     }
 
     private void write(AccountPart.Content content) {
@@ -242,20 +246,20 @@ public final class AccountWriter {
         log.finish(end);
         // Fails unless the whole state and the log fit together.
         AccountState state = owners.owner(id).current();
-        Accounts.recordSharing(store.sharing(), state, id, end.entry().login());
+        AclIdentifiers.shares(state).recordIn(accounts.sharing(), id, end.entry().login());
         for (StoredCredential it : end.credentials()) {
-            var _ = store.credentials().add(id, it);
+            var _ = accounts.credentials().add(id, it);
         }
         if (end.logins().isPresent()) {
             var logins = new StoredLogins(newId(), end.lastLogin(), end.logins().get());
-            var _ = store.logins().swap(id, Optional.empty(), logins);
+            var _ = accounts.logins().swap(id, Optional.empty(), logins);
         }
         end.retention().ifPresent(it -> store.retentions().put(id, it));
         open(end.entry());
     }
 
     private void open(DirectoryEntry entry) {
-        AccountDirectory directory = store.directory();
+        AccountDirectory directory = accounts.directory();
         boolean isOpen;
         try {
             // After a retry, the store may find the entry that this call has added.

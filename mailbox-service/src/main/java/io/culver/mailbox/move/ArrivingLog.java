@@ -1,6 +1,7 @@
 package io.culver.mailbox.move;
 
 import io.culver.mailbox.codec.EntryCodec;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
@@ -77,7 +78,7 @@ final class ArrivingLog {
 
     private Head append(Head expected, List<Octets> entries) {
         var commit = new Commit(newCommit(), entries);
-        for (int attempt = 0; attempt < MailboxLimits.LOAD_ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < CheckpointLimits.LOAD_ATTEMPTS; attempt++) {
             switch (log.append(account, expected, commit)) {
                 case AppendOutcome.Appended(var next) -> {
                     return next;

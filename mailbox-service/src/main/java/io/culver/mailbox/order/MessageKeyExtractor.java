@@ -1,6 +1,6 @@
 package io.culver.mailbox.order;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.mime.BaseSubject;
 import io.culver.mime.EncodedWords;
 import io.culver.mime.MessageIds;
@@ -75,7 +75,7 @@ public final class MessageKeyExtractor {
     }
 
     private byte[] key(String text) {
-        String bounded = text.substring(0, Math.min(text.length(), MailboxLimits.SORT_KEY_LENGTH));
+        String bounded = text.substring(0, Math.min(text.length(), OrderingLimits.SORT_KEY_LENGTH));
         return bounded.isEmpty()
                 ? MessageKeys.NO_TEXT
                 : texts.computeIfAbsent(bounded, UnicodeCasemap::key);
@@ -115,7 +115,7 @@ public final class MessageKeyExtractor {
         if (all.isEmpty()) {
             return envelope.inReplyTo().flatMap(MessageIds::first).stream().toList();
         }
-        return all.subList(Math.max(0, all.size() - MailboxLimits.REFERENCES), all.size());
+        return all.subList(Math.max(0, all.size() - OrderingLimits.REFERENCES), all.size());
     }
 
     private long[] numbers(List<String> referenced) {

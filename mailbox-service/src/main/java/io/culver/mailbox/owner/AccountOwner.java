@@ -7,7 +7,9 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NotifyEvents;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
@@ -420,7 +422,7 @@ public final class AccountOwner {
      * deleted. To be called right before they are restored.
      */
     public void requireStillKept(Instant time) {
-        if (time.isBefore(keptSince().minus(MailboxLimits.RESTORE_TIME))) {
+        if (time.isBefore(keptSince().minus(RetentionLimits.RESTORE_TIME))) {
             throw PastReader.tooLongAgo();
         }
     }
@@ -468,11 +470,11 @@ public final class AccountOwner {
     /** Whether a checkpoint would make the next load quicker. */
     boolean needsCheckpointAtEviction() {
         return timeline.known().map(LoadedAccount::tailEntries).orElse(0L)
-                >= MailboxLimits.TAIL_ENTRIES_AT_EVICTION;
+                >= CheckpointLimits.TAIL_ENTRIES_AT_EVICTION;
     }
 
     void checkpointAtEviction() {
-        checkpointer.checkpoint(MailboxLimits.TAIL_ENTRIES_AT_EVICTION);
+        checkpointer.checkpoint(CheckpointLimits.TAIL_ENTRIES_AT_EVICTION);
     }
 
     /** The task that stores the outline, unless the log has it. */

@@ -1,8 +1,10 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.MemoryLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
@@ -208,7 +210,7 @@ public final class AccountOwners implements AutoCloseable {
                 damaged.note(account, differences.getFirst(), verification.hasNewer());
                 return verification;
             }
-            if (attempt == MailboxLimits.LOAD_ATTEMPTS) {
+            if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
                 throw DamagedAccounts.replaced();
             }
         }
@@ -345,7 +347,7 @@ public final class AccountOwners implements AutoCloseable {
                 .clock()
                 .instant()
                 .minus(environment.retention(account).keptPeriod())
-                .minus(MailboxLimits.SWEEP_DELAY.dividedBy(2));
+                .minus(RetentionLimits.SWEEP_DELAY.dividedBy(2));
     }
 
     /**
@@ -382,10 +384,10 @@ public final class AccountOwners implements AutoCloseable {
     public void close() {
         isClosed = true;
         Queue<AccountOwner> left = new ConcurrentLinkedQueue<>(owners.all());
-        long end = System.nanoTime() + MailboxLimits.CLOSING_TIME.toNanos();
+        long end = System.nanoTime() + CheckpointLimits.CLOSING_TIME.toNanos();
         Parallel.map(
                 environment.executor(),
-                Collections.nCopies(MailboxLimits.CLOSED_AT_ONCE, left),
+                Collections.nCopies(CheckpointLimits.CLOSED_AT_ONCE, left),
                 queue -> closeAll(queue, end));
         if (!left.isEmpty()) {
             // Nothing is lost: the next owner replays more of the log.

@@ -1,17 +1,17 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RecentChanges;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
@@ -62,7 +62,7 @@ final class AccountRemover {
      * still finds those that are left.
      */
     private void deleteContents(long end) {
-        for (long to = end; to > 1; to -= MailboxLimits.SWEPT_AT_ONCE) {
+        for (long to = end; to > 1; to -= RetentionLimits.SWEPT_AT_ONCE) {
             int deleted = environment.contents().deleteAll(account, emailsBefore(to));
             environment.metrics().swept(deleted);
             pause.run();
@@ -70,7 +70,7 @@ final class AccountRemover {
     }
 
     private static List<EmailId> emailsBefore(long end) {
-        return LongStream.range(Math.max(1, end - MailboxLimits.SWEPT_AT_ONCE), end)
+        return LongStream.range(Math.max(1, end - RetentionLimits.SWEPT_AT_ONCE), end)
                 .mapToObj(EmailId::new)
                 .toList();
     }
@@ -109,8 +109,8 @@ final class AccountRemover {
 
     private long endFromContents() {
         long end = 1;
-        for (long to = end; to < end + MailboxLimits.UNUSED_EMAIL_IDS; ) {
-            to += MailboxLimits.SWEPT_AT_ONCE;
+        for (long to = end; to < end + RetentionLimits.UNUSED_EMAIL_IDS; ) {
+            to += RetentionLimits.SWEPT_AT_ONCE;
             if (environment.contents().isAny(account, emailsBefore(to))) {
                 end = to;
             }

@@ -3,10 +3,9 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.codec.ArchiveCodec;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
@@ -15,6 +14,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -90,7 +90,7 @@ final class AccountVerifier {
     }
 
     private void reportIf(boolean isDifferent, String difference) {
-        if (isDifferent && differences.size() < MailboxLimits.REPORTED_DIFFERENCES) {
+        if (isDifferent && differences.size() < CheckpointLimits.REPORTED_DIFFERENCES) {
             differences.add(difference);
         }
     }
@@ -186,7 +186,7 @@ final class AccountVerifier {
     private boolean readPage() {
         List<LogEntry> page;
         try {
-            page = environment.log().entries(account, last, MailboxLimits.LOG_PAGE_ENTRIES);
+            page = environment.log().entries(account, last, CheckpointLimits.LOG_PAGE_ENTRIES);
         } catch (MailException failure) {
             reportIf(
                     requireCorruption(failure),

@@ -2,9 +2,9 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.ArchiveCodec;
 import io.culver.mailbox.codec.RetainedPast.Archive;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
@@ -40,7 +40,7 @@ final class ArchiveWriter {
                     break;
                 }
                 batch.add(step.stored());
-                if (batch.octets >= MailboxLimits.ARCHIVE_OCTETS) {
+                if (batch.octets >= RetentionLimits.ARCHIVE_OCTETS) {
                     archives.add(write(batch));
                     batch = new Batch(last.next());
                 }
@@ -64,13 +64,13 @@ final class ArchiveWriter {
      * the merged one would be too large.
      */
     private void merge(List<Archive> archives, List<ObjectId> merged) {
-        while (archives.size() > MailboxLimits.SMALL_ARCHIVES) {
+        while (archives.size() > RetentionLimits.SMALL_ARCHIVES) {
             List<Archive> cheapest = run(archives, 0);
-            for (int i = 1; i <= archives.size() - MailboxLimits.MERGED_ARCHIVES; i++) {
+            for (int i = 1; i <= archives.size() - RetentionLimits.MERGED_ARCHIVES; i++) {
                 List<Archive> next = run(archives, i);
                 cheapest = octets(next) < octets(cheapest) ? next : cheapest;
             }
-            if (octets(cheapest) > MailboxLimits.ARCHIVE_OCTETS) {
+            if (octets(cheapest) > RetentionLimits.ARCHIVE_OCTETS) {
                 return;
             }
             Batch batch = new Batch(cheapest.getFirst().first());
@@ -86,7 +86,7 @@ final class ArchiveWriter {
     }
 
     private static List<Archive> run(List<Archive> archives, int from) {
-        return archives.subList(from, from + MailboxLimits.MERGED_ARCHIVES);
+        return archives.subList(from, from + RetentionLimits.MERGED_ARCHIVES);
     }
 
     private static long octets(List<Archive> archives) {

@@ -3,7 +3,7 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.codec.CheckpointRoot;
 import io.culver.mailbox.codec.StoredMailbox.Place;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -57,7 +57,7 @@ record BundlePlan(
         }
         List<CheckpointRoot.Bundle> kept = new ArrayList<>();
         for (int i = 0; i < used.length; i++) {
-            boolean isOneOfMany = isSmall(bundles.get(i)) && small > MailboxLimits.SMALL_BUNDLES;
+            boolean isOneOfMany = isSmall(bundles.get(i)) && small > CheckpointLimits.SMALL_BUNDLES;
             if (newIndex[i] < 0 || isOneOfMany) {
                 newIndex[i] = -1;
             } else {
@@ -69,8 +69,8 @@ record BundlePlan(
     }
 
     private static boolean isSmall(CheckpointRoot.Bundle bundle) {
-        return bundle.rows() < MailboxLimits.BUNDLE_ROWS / 2
-                && bundle.segments() < MailboxLimits.BUNDLE_SEGMENTS / 2;
+        return bundle.rows() < CheckpointLimits.BUNDLE_ROWS / 2
+                && bundle.segments() < CheckpointLimits.BUNDLE_SEGMENTS / 2;
     }
 
     /** Distributes segments over new bundles. */
@@ -81,8 +81,8 @@ record BundlePlan(
         void add(Segment segment) {
             boolean isFull =
                     bundles.isEmpty()
-                            || rows + segment.count() > MailboxLimits.BUNDLE_ROWS
-                            || bundles.getLast().size() >= MailboxLimits.BUNDLE_SEGMENTS;
+                            || rows + segment.count() > CheckpointLimits.BUNDLE_ROWS
+                            || bundles.getLast().size() >= CheckpointLimits.BUNDLE_SEGMENTS;
             if (isFull) {
                 bundles.add(new ArrayList<>());
                 rows = 0;

@@ -1,9 +1,9 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import java.time.Duration;
@@ -108,7 +108,7 @@ final class CheckpointInstaller {
     private RetentionPlan retention(Head head, ModSeq next, InstalledCheckpoint before) {
         Retention kept = environment.retention(account);
         ModSeq swept = new Sweeper(account, environment, kept).sweep(head, before);
-        Duration interval = kept.period().dividedBy(MailboxLimits.BASES);
+        Duration interval = kept.period().dividedBy(RetentionLimits.BASES);
         return RetentionPlan.of(before, next, swept, interval);
     }
 

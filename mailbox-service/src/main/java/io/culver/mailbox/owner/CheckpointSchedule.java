@@ -1,6 +1,6 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.model.ModSeq;
 
 /** Decides when an account needs its next checkpoint. Thread-safe. */
@@ -25,11 +25,11 @@ final class CheckpointSchedule {
     boolean isDue(LoadedAccount account) {
         boolean isLong =
                 account.tailEntries() > bounds.tailEntries()
-                        || account.tailOctets() > MailboxLimits.TAIL_OCTETS;
+                        || account.tailOctets() > CheckpointLimits.TAIL_OCTETS;
         boolean isWorthIt =
                 account.tailOctets() > constantOctets
-                        || account.tailEntries() > MailboxLimits.LONGEST_TAIL_ENTRIES
-                        || account.tailOctets() > MailboxLimits.LONGEST_TAIL_OCTETS;
+                        || account.tailEntries() > CheckpointLimits.LONGEST_TAIL_ENTRIES
+                        || account.tailOctets() > CheckpointLimits.LONGEST_TAIL_OCTETS;
         return isLong && isWorthIt && !notBefore.isAfter(account.seq());
     }
 

@@ -8,11 +8,11 @@ import io.culver.mailbox.codec.SegmentDeltaCodec;
 import io.culver.mailbox.codec.StoredMailbox;
 import io.culver.mailbox.codec.StoredMailbox.Place;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import io.culver.model.QuotaLimits;
@@ -115,7 +115,7 @@ final class CheckpointWriter {
     private List<ObjectId> writeCatalogues(
             List<MailboxState> mailboxes, Map<Object, Place> places) {
         List<ObjectId> catalogues = new ArrayList<>();
-        int count = MailboxLimits.CATALOGUE_MAILBOXES;
+        int count = CheckpointLimits.CATALOGUE_MAILBOXES;
         for (int i = 0; i < mailboxes.size(); i += count) {
             List<StoredMailbox> part =
                     mailboxes.subList(i, Math.min(i + count, mailboxes.size())).stream()

@@ -1,6 +1,5 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.codec.frame.ChecksummedFrame;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -8,6 +7,7 @@ import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -5,7 +5,7 @@ import io.culver.mailbox.codec.SegmentDeltaCodec.Changed;
 import io.culver.mailbox.codec.StoredMailbox.Place;
 import io.culver.mailbox.codec.StoredSegment;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.model.ModSeq;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -32,7 +32,7 @@ record DeltaPlan(List<CheckpointRoot.Delta> kept, ModSeq since, long rows, List<
         List<Changed> changes = changes(since, bundles, places, segments);
         while (!kept.isEmpty()
                 && (kept.getLast().rows() < 2 * rows(changes)
-                        || kept.size() > MailboxLimits.DELTAS)) {
+                        || kept.size() > CheckpointLimits.DELTAS)) {
             since = kept.removeLast().since();
             changes = changes(since, bundles, places, segments);
         }
@@ -69,9 +69,9 @@ record DeltaPlan(List<CheckpointRoot.Delta> kept, ModSeq since, long rows, List<
     /** The rows of the new delta, divided into objects. */
     List<List<Changed>> parts() {
         List<List<Changed>> parts = new ArrayList<>();
-        long filled = MailboxLimits.DELTA_ROWS;
+        long filled = CheckpointLimits.DELTA_ROWS;
         for (Changed it : changes) {
-            if (filled >= MailboxLimits.DELTA_ROWS) {
+            if (filled >= CheckpointLimits.DELTA_ROWS) {
                 parts.add(new ArrayList<>());
                 filled = 0;
             }

@@ -1,9 +1,9 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.RecentChanges;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
@@ -50,7 +50,8 @@ record LoadedAccount(AccountState state, RecentChanges history, Head head, long 
     LoadedAccount followedBy(AccountState after, RecentChanges longer, Commit commit, long octets) {
         return new LoadedAccount(
                 after,
-                longer.newest(MailboxLimits.REMEMBERED_ENTRIES, MailboxLimits.REMEMBERED_OCTETS),
+                longer.newest(
+                        CheckpointLimits.REMEMBERED_ENTRIES, CheckpointLimits.REMEMBERED_OCTETS),
                 new Head(
                         after.seq(),
                         Optional.of(commit.id()),
@@ -74,7 +75,8 @@ record LoadedAccount(AccountState state, RecentChanges history, Head head, long 
         }
         return new LoadedAccount(
                 after,
-                longer.newest(MailboxLimits.REMEMBERED_ENTRIES, MailboxLimits.REMEMBERED_OCTETS),
+                longer.newest(
+                        CheckpointLimits.REMEMBERED_ENTRIES, CheckpointLimits.REMEMBERED_OCTETS),
                 new Head(
                         after.seq(),
                         Optional.of(last),

@@ -1,6 +1,6 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 
 /**
  * Bounds on the length of an account's log. Simulations use smaller ones, to see many checkpoints
@@ -15,7 +15,7 @@ public record LogBounds(int tailEntries, int keptEntries, int trimmedEntries) {
     /** The bounds of a running service. */
     public static final LogBounds STANDARD =
             new LogBounds(
-                    MailboxLimits.TAIL_ENTRIES,
-                    MailboxLimits.KEPT_ENTRIES,
-                    MailboxLimits.TRIMMED_ENTRIES);
+                    CheckpointLimits.TAIL_ENTRIES,
+                    CheckpointLimits.KEPT_ENTRIES,
+                    CheckpointLimits.TRIMMED_ENTRIES);
 }

@@ -4,7 +4,7 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.RecentChanges;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
@@ -107,7 +107,7 @@ final class LogReader {
      *     checked
      */
     private List<Step> read(ModSeq since, Optional<EntryHash> hash, Head end) {
-        List<LogEntry> page = log.entries(account, since, MailboxLimits.LOG_PAGE_ENTRIES);
+        List<LogEntry> page = log.entries(account, since, CheckpointLimits.LOG_PAGE_ENTRIES);
         if (page.isEmpty()) {
             throw broken("The log ends before its head");
         }

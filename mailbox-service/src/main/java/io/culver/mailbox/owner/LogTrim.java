@@ -1,7 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.RecentChanges;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.model.ModSeq;
 
 /**
@@ -17,12 +17,12 @@ record LogTrim(ModSeq floor, long keptOctets) {
      */
     static LogTrim of(LoadedAccount account, InstalledCheckpoint lastCheckpoint, LogBounds bounds) {
         RecentChanges kept =
-                account.history().newest(bounds.keptEntries(), MailboxLimits.KEPT_OCTETS);
+                account.history().newest(bounds.keptEntries(), CheckpointLimits.KEPT_OCTETS);
         ModSeq floor = account.head().floor();
         long allOctets = lastCheckpoint.historyOctets() + account.tailOctets();
         boolean isEnough =
                 kept.since().value() - floor.value() > bounds.trimmedEntries()
-                        || allOctets - kept.octets() > MailboxLimits.TRIMMED_OCTETS;
+                        || allOctets - kept.octets() > CheckpointLimits.TRIMMED_OCTETS;
         return isEnough && kept.since().isAfter(floor)
                 ? new LogTrim(kept.since(), kept.octets())
                 : new LogTrim(floor, allOctets);

@@ -1,6 +1,6 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.util.ArrayList;

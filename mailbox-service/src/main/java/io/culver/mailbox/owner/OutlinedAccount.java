@@ -33,7 +33,7 @@ record OutlinedAccount(Outline outline, Head head, long tailOctets) {
             return read.outline()
                     .filter(_ -> read.head().isOpen())
                     .map(it -> StoredOutline.decode(it, account))
-                    .filter(it -> it.isAt(read.head()))
+                    .filter(it -> it.isAt(read.head().seq(), read.head().hash()))
                     .map(it -> new OutlinedAccount(it.outline(), read.head(), it.tailOctets()));
         } catch (MailException unreadable) {
             log.atWarn()

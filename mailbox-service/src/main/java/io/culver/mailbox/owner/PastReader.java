@@ -4,8 +4,8 @@ import io.culver.mailbox.codec.ArchiveCodec;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
@@ -91,7 +91,10 @@ final class PastReader {
             replay.apply(
                     environment
                             .log()
-                            .entries(account, replay.state.seq(), MailboxLimits.LOG_PAGE_ENTRIES));
+                            .entries(
+                                    account,
+                                    replay.state.seq(),
+                                    CheckpointLimits.LOG_PAGE_ENTRIES));
         }
         boolean isAtEnd = replay.state.seq().equals(head.seq());
         if (isAtEnd && !head.predecessor(account).equals(replay.hash)) {

@@ -1,6 +1,6 @@
 package io.culver.mailbox.owner;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.RetentionSetting;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,21 +38,23 @@ record Retention(Duration period, Instant changed, Instant from) {
      * ahead.
      */
     Instant deletedBefore(Instant now) {
-        return isNew(now.plus(MailboxLimits.SWEEP_DELAY.dividedBy(2))) ? from : begin(now);
+        return isNew(now.plus(RetentionLimits.SWEEP_DELAY.dividedBy(2))) ? from : begin(now);
     }
 
     /** Data of the past that are not younger than this may be deleted. */
     Instant oldestKept(Instant now) {
-        return isNew(now) ? Instant.MIN : now.minus(keptPeriod()).minus(MailboxLimits.SWEEP_DELAY);
+        return isNew(now)
+                ? Instant.MIN
+                : now.minus(keptPeriod()).minus(RetentionLimits.SWEEP_DELAY);
     }
 
     /** Whether nothing has been deleted since the period was set. */
     private boolean isNew(Instant now) {
-        return now.isBefore(changed.plus(MailboxLimits.SWEEP_DELAY));
+        return now.isBefore(changed.plus(RetentionLimits.SWEEP_DELAY));
     }
 
     /** How long data are kept at least. */
     Duration keptPeriod() {
-        return period.compareTo(MailboxLimits.LEAST_AGE) < 0 ? MailboxLimits.LEAST_AGE : period;
+        return period.compareTo(RetentionLimits.LEAST_AGE) < 0 ? RetentionLimits.LEAST_AGE : period;
     }
 }

@@ -4,9 +4,9 @@ import io.culver.mailbox.codec.CheckpointRoot;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.RetainedPast.Archive;
 import io.culver.mailbox.codec.RetainedPast.BaseCheckpoint;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.ModSeq;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -86,7 +86,7 @@ record RetentionPlan(
      * restored, or a later one if there are too many archives. Negative if nothing can be dropped.
      */
     private static int firstKept(List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept) {
-        int excess = archives.size() - MailboxLimits.ARCHIVES;
+        int excess = archives.size() - RetentionLimits.ARCHIVES;
         ModSeq tooOld = excess > 0 ? archives.get(excess - 1).last() : ModSeq.ZERO;
         int first = -1;
         for (int i = 0; i < bases.size(); i++) {

@@ -4,11 +4,11 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewMessage;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
@@ -145,12 +145,12 @@ final class Sweeper {
     private boolean delete(SweptContents gone) {
         Roaring64Bitmap emails = gone.emails;
         long deleted = 0;
-        Instant end = environment.clock().instant().plus(MailboxLimits.SWEEP_TIME);
+        Instant end = environment.clock().instant().plus(RetentionLimits.SWEEP_TIME);
         LongIterator each = emails.getLongIterator();
         List<EmailId> some = new ArrayList<>();
-        while (each.hasNext() && deleted < MailboxLimits.SWEPT_CONTENTS) {
+        while (each.hasNext() && deleted < RetentionLimits.SWEPT_CONTENTS) {
             some.add(new EmailId(each.next()));
-            if (some.size() == MailboxLimits.SWEPT_AT_ONCE || !each.hasNext()) {
+            if (some.size() == RetentionLimits.SWEPT_AT_ONCE || !each.hasNext()) {
                 int count = environment.contents().delete(account, some);
                 environment
                         .contents()

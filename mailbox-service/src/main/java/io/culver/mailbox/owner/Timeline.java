@@ -1,10 +1,10 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.RecentChanges;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.OutlinedHead;
@@ -292,7 +292,7 @@ final class Timeline {
                 if (!wasReplaced) {
                     throw failure;
                 }
-                if (attempt == MailboxLimits.LOAD_ATTEMPTS) {
+                if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
                     throw DamagedAccounts.replaced();
                 }
                 head = now;
@@ -367,7 +367,8 @@ final class Timeline {
         lastRead =
                 new SoftReference<>(
                         history.newest(
-                                MailboxLimits.READ_AGAIN_ENTRIES, MailboxLimits.READ_AGAIN_OCTETS));
+                                CheckpointLimits.READ_AGAIN_ENTRIES,
+                                CheckpointLimits.READ_AGAIN_OCTETS));
         return history;
     }
 

@@ -1,7 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,7 +10,7 @@ import java.util.Optional;
  *
  * @param state as computed from the entries; absent if that was not possible
  * @param entries number of entries read
- * @param differences one line each, at most {@link MailboxLimits#REPORTED_DIFFERENCES}
+ * @param differences one line each, at most {@link CheckpointLimits#REPORTED_DIFFERENCES}
  * @param hasNewer whether some of the data were written by a newer version, which may explain
  *     differences
  */

@@ -27,14 +27,6 @@ public final class CallSizes {
         atMost(MailboxLimits.MANIFEST_OCTETS, manifest.octets().size(), "manifest");
     }
 
-    public static void checkCredential(Octets credential) {
-        atMost(MailboxLimits.CREDENTIAL_OCTETS, credential.size(), "credential");
-    }
-
-    public static void checkLogins(Octets logins) {
-        atMost(MailboxLimits.LOGINS_OCTETS, logins.size(), "login history");
-    }
-
     public static void checkChunk(Octets chunk) {
         atMost(MailboxLimits.STORED_CHUNK_OCTETS, chunk.size(), "chunk");
     }

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.util.Collection;

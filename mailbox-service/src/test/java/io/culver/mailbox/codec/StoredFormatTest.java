@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Decision;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Messages;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;

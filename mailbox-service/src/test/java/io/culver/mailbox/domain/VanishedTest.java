@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.SegmentCodec;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.Flags;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.BlobId;
@@ -42,7 +43,7 @@ class AbandonedScanTest {
     void stopsAtTheBatchDuringWhichTheCallerDisconnects() throws Exception {
         Store memory = MemoryStore.open();
         var blobs = new SlowBlobs(memory.blobs());
-        try (var running = new RunningService(folder, memory.with(blobs))) {
+        try (var running = new RunningService(folder, ReplacedPort.in(memory, blobs))) {
             byte[][] mails = new byte[MailboxLimits.BEGINNINGS + 1][];
             Arrays.fill(mails, mail("one of two batches"));
             long mailbox = running.append("INBOX", mails).getMailboxId();

@@ -11,6 +11,7 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.ForwardingLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -175,7 +176,8 @@ class ChangesTest {
     /** Throws an unexpected exception for accounts whose ids begin with {@link #BROKEN}. */
     private static Store brokenStore() {
         Store memory = MemoryStore.open();
-        return memory.with(
+        return ReplacedPort.in(
+                memory,
                 new ForwardingLog(memory.accountLog()) {
                     @Override
                     public Optional<Head> head(AccountId account) {

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.cassandra.CassandraConfig;
 import io.culver.mailbox.store.cassandra.CassandraStore;
-import io.culver.mailbox.store.cassandra.SharedCassandra;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
@@ -20,6 +18,8 @@ import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.CopyRequest;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -26,7 +27,7 @@ final class CountingStore {
     private final CountingMessages messages = new CountingMessages(memory.messages());
 
     Store ports() {
-        return memory.with(blobs).with(messages);
+        return ReplacedPort.in(ReplacedPort.in(memory, blobs), messages);
     }
 
     int chunks() {

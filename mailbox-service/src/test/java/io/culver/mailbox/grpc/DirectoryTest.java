@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.accounts.limits.AccountLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.proto.IdCodec;
@@ -106,7 +106,7 @@ class DirectoryTest {
 
     @Test
     void refusesPasswordsThatAreEmptyOrTooLong() throws IOException {
-        String longest = "x".repeat(MailboxLimits.PASSWORD_OCTETS);
+        String longest = "x".repeat(AccountLimits.PASSWORD_OCTETS);
 
         assertEquals(MailError.AUTHENTICATION_FAILED, refusal(() -> logIn("ada@example.org", "")));
         assertEquals(
@@ -168,10 +168,10 @@ class DirectoryTest {
         long before = hashings();
         Map<String, Long> results =
                 inParallel(
-                        MailboxLimits.HASHING_QUEUE / 2,
+                        AccountLimits.HASHING_QUEUE / 2,
                         _ -> () -> outcome("ada@example.org", "battery staple"));
 
-        assertEquals(Map.of("OK", MailboxLimits.HASHING_QUEUE / 2L), results);
+        assertEquals(Map.of("OK", AccountLimits.HASHING_QUEUE / 2L), results);
         assertEquals(before + 1, hashings());
     }
 

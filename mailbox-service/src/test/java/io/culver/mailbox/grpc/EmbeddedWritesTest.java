@@ -3,8 +3,8 @@ package io.culver.mailbox.grpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.embedded.EmbeddedConfig;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.storage.embedded.EmbeddedConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.domain.Grant.Right;
-import io.culver.mailbox.grant.Grants;
+import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.session.Grants;
 import io.culver.model.AccountUse;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -149,7 +149,7 @@ class GrantCheckTest {
     private Octets token(ByteString account, Set<Right> rights, String holder, Clock clock) {
         var identity =
                 new Identity(IdCodec.accountId(account), new LoginName("ada"), Identity.PASSWORD);
-        return new Grants(running.store.grants(), clock, new SecureRandom())
+        return new Grants(running.store.accounts().grants(), clock, new SecureRandom())
                 .issue(identity, rights, clock.instant(), "session", holder);
     }
 

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.grpc.AdmissionGrpcService;
+import io.culver.accounts.grpc.LimitAdministrationGrpcService;
 import io.culver.model.Secret;
 import io.culver.model.admission.Guess;
 import io.culver.model.admission.GuessLimits;
@@ -45,7 +47,7 @@ class LimitAdministrationGrpcServiceTest {
     void start() throws IOException {
         peer = serve(name + "-peer", new AdmissionGrpcService(there));
         var peers = new PeerNodes(Nodes.one(toPeer), _ -> false, Runnable::run);
-        server = serve(name, new LimitAdministrationGrpcService(here, peers));
+        server = serve(name, new LimitAdministrationGrpcService(here, peers::heldLogins));
     }
 
     private static Server serve(String name, BindableService... services) throws IOException {

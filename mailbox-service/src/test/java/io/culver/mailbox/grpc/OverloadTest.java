@@ -15,6 +15,7 @@ import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.DeleteResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.server.Unary;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerInterceptors;

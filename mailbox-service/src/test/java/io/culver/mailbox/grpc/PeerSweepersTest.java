@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.store.DirectorySlice;
-import io.culver.mailbox.usecase.SweepShare;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.grpc.BindableService;
 import io.grpc.Channel;

@@ -19,6 +19,7 @@ import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
+import io.culver.proto.server.Unary;
 import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;

@@ -2,8 +2,8 @@ package io.culver.mailbox.grpc;
 
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.TextMatches;
+import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.TextSearch;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;

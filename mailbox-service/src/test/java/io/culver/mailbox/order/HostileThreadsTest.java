@@ -3,7 +3,7 @@ package io.culver.mailbox.order;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.model.Address;
 import io.culver.model.Envelope;
 import io.culver.model.RawText;
@@ -40,9 +40,9 @@ class HostileThreadsTest {
                         none, none, nobody, nobody, nobody, nobody, nobody, nobody, none, none);
         var maker = new MessageKeyExtractor(new byte[16]);
         MessageKeys keys = maker.make(envelope, Optional.of(new RawText(ids)));
-        assertEquals(MailboxLimits.REFERENCES, keys.references().length);
+        assertEquals(OrderingLimits.REFERENCES, keys.references().length);
         MessageKeys last = maker.make(envelope, Optional.of(new RawText("<49999@x>")));
-        assertEquals(last.references()[0], keys.references()[MailboxLimits.REFERENCES - 1]);
+        assertEquals(last.references()[0], keys.references()[OrderingLimits.REFERENCES - 1]);
     }
 
     @Test

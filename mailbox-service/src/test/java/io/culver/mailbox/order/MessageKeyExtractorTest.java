@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.model.Address;
 import io.culver.model.Envelope;
 import io.culver.model.RawText;
@@ -53,7 +53,7 @@ class MessageKeyExtractorTest {
     void boundsTextsAndSharesEqualOnes() {
         MessageKeys one = make("x".repeat(100_000), List.of(), Optional.empty());
         MessageKeys other = make("Re: " + "x".repeat(100_000), List.of(), Optional.empty());
-        assertEquals(MailboxLimits.SORT_KEY_LENGTH, one.subject().length);
+        assertEquals(OrderingLimits.SORT_KEY_LENGTH, one.subject().length);
         assertSame(one.subject(), other.subject());
     }
 

@@ -5,19 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.directory.Accounts;
-import io.culver.mailbox.directory.Passwords;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.StoredCredential;
+import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.ingest.ContentBlob;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.DirectorySlice;
-import io.culver.mailbox.store.PasswordHash;
-import io.culver.mailbox.store.StoredCredential;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.NewMailNotices;
-import io.culver.mailbox.usecase.Peers;
-import io.culver.mailbox.usecase.SweepRounds;
-import io.culver.mailbox.usecase.SweepShare;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.SweepShare;
+import io.culver.mailbox.upkeep.SweepRounds;
+import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
@@ -68,9 +68,9 @@ class AccountRemovalTest {
         upload(next, true);
         upload(next, false);
         var entry = new DirectoryEntry(LOGIN, OwnerRig.ACCOUNT, new PasswordHash("$x$"));
-        assertTrue(rig.store().directory().add(entry));
+        assertTrue(rig.store().accounts().directory().add(entry));
         var credential = new StoredCredential("second-factor", Octets.EMPTY);
-        assertTrue(rig.store().credentials().add(OwnerRig.ACCOUNT, credential));
+        assertTrue(rig.store().accounts().credentials().add(OwnerRig.ACCOUNT, credential));
     }
 
     private void upload(AccountOwners node, boolean isWhole) {
@@ -88,7 +88,7 @@ class AccountRemovalTest {
 
     private void delete() {
         rig.node().close(OwnerRig.ACCOUNT);
-        assertTrue(rig.store().directory().delete(LOGIN, clock.instant()));
+        assertTrue(rig.store().accounts().directory().delete(LOGIN, clock.instant()));
     }
 
     @Test
@@ -98,16 +98,22 @@ class AccountRemovalTest {
         try (var passwords =
                 new Passwords(clock, new Random(7), DataSize.ofKibibytes(8), 1, rig.meters())) {
             var accounts =
-                    new Accounts(rig.store(), node, passwords, _ -> {}, clock, new Random(7));
-            accounts.deleteNow(LOGIN);
+                    new Accounts(
+                            rig.store().accounts(),
+                            rig.mail(node),
+                            passwords,
+                            clock,
+                            new Random(7));
+            accounts.deletion().deleteNow(LOGIN);
             assertEquals(0, contents());
-            assertEquals(List.of(), rig.store().credentials().list(OwnerRig.ACCOUNT));
-            var refusal = assertThrows(MailException.class, () -> accounts.undelete(LOGIN));
+            assertEquals(List.of(), rig.store().accounts().credentials().list(OwnerRig.ACCOUNT));
+            var refusal =
+                    assertThrows(MailException.class, () -> accounts.deletion().undelete(LOGIN));
             assertEquals(MailError.NO_SUCH_ACCOUNT, refusal.error());
         }
         round();
         assertEquals(1, deletions(), "an upload could still be under way");
-        clock.advance(MailboxLimits.SWEEP_DELAY);
+        clock.advance(RetentionLimits.SWEEP_DELAY);
         round();
         assertEquals(0, deletions());
         assertEquals(Optional.empty(), rig.store().accountLog().head(OwnerRig.ACCOUNT));
@@ -117,7 +123,7 @@ class AccountRemovalTest {
         AccountOwners node = rig.node();
         var rounds =
                 new SweepRounds(
-                        rig.store().directory(),
+                        rig.store().accounts().directory(),
                         node,
                         rig.removals(node),
                         Peers.NONE,
@@ -152,7 +158,7 @@ class AccountRemovalTest {
 
     private int deletions() {
         int[] count = {0};
-        rig.store().directory().forEachDeletion(_ -> count[0]++);
+        rig.store().accounts().directory().forEachDeletion(_ -> count[0]++);
         return count[0];
     }
 
@@ -160,7 +166,7 @@ class AccountRemovalTest {
         assertEquals(0, contents());
         assertEquals(Optional.empty(), rig.log().head(OwnerRig.ACCOUNT));
         assertEquals(List.of(), rig.store().snapshots().list(OwnerRig.ACCOUNT));
-        assertEquals(List.of(), rig.store().credentials().list(OwnerRig.ACCOUNT));
+        assertEquals(List.of(), rig.store().accounts().credentials().list(OwnerRig.ACCOUNT));
         assertEquals(0, deletions());
     }
 
@@ -213,8 +219,14 @@ class AccountRemovalTest {
         try (var passwords =
                 new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters())) {
             var accounts =
-                    new Accounts(rig.store(), rig.node(), passwords, _ -> {}, clock, new Random(7));
-            var refusal = assertThrows(MailException.class, () -> accounts.undelete(LOGIN));
+                    new Accounts(
+                            rig.store().accounts(),
+                            rig.mail(rig.node()),
+                            passwords,
+                            clock,
+                            new Random(7));
+            var refusal =
+                    assertThrows(MailException.class, () -> accounts.deletion().undelete(LOGIN));
             assertEquals(MailError.NO_SUCH_ACCOUNT, refusal.error());
         }
         assertTrue(rig.log().head(OwnerRig.ACCOUNT).orElseThrow().isClosed());
@@ -241,12 +253,17 @@ class AccountRemovalTest {
         Set<AccountId> made = ConcurrentHashMap.newKeySet();
         node.onEveryChange((account, _) -> {
             made.add(account);
-            rig.store().directory().add(first);
+            rig.store().accounts().directory().add(first);
         });
         try (var passwords =
                 new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters())) {
             var accounts =
-                    new Accounts(rig.store(), node, passwords, _ -> {}, clock, new Random(7));
+                    new Accounts(
+                            rig.store().accounts(),
+                            rig.mail(node),
+                            passwords,
+                            clock,
+                            new Random(7));
             var hash = new NewAccount.Credential.Hash(HASH);
             var refusal =
                     assertThrows(
@@ -256,6 +273,6 @@ class AccountRemovalTest {
         }
         assertEquals(1, made.size());
         made.forEach(it -> assertEquals(Optional.empty(), rig.log().head(it)));
-        assertEquals(Optional.of(first), rig.store().directory().find(LOGIN));
+        assertEquals(Optional.of(first), rig.store().accounts().directory().find(LOGIN));
     }
 }

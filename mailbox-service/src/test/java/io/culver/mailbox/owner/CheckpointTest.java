@@ -9,15 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.FaultyAccountLog;
 import io.culver.mailbox.store.FaultyAccountLog.Faults;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
@@ -127,11 +127,11 @@ class CheckpointTest {
             clock.advance(Duration.ofMinutes(10));
             rig.append(owner, "a", 1);
         }
-        eventually(() -> tail() <= MailboxLimits.TAIL_ENTRIES);
+        eventually(() -> tail() <= CheckpointLimits.TAIL_ENTRIES);
 
         Head head = rig.log().head(OwnerRig.ACCOUNT).orElseThrow();
         long kept = head.checkpoint().orElseThrow().seq().value() - head.floor().value();
-        int mostKept = MailboxLimits.KEPT_ENTRIES + MailboxLimits.TRIMMED_ENTRIES;
+        int mostKept = CheckpointLimits.KEPT_ENTRIES + CheckpointLimits.TRIMMED_ENTRIES;
         assertTrue(kept <= mostKept && kept > 0, "kept " + kept);
         assertSame(owner.current(), rig.owner().current());
         assertTrue(snapshots.getFirst().live.size() < 60, "" + snapshots.getFirst().live.size());
@@ -266,9 +266,9 @@ class CheckpointTest {
         AccountOwner owner = rig.owner();
         rig.create(owner, "a");
         int enough =
-                MailboxLimits.KEPT_ENTRIES
-                        + MailboxLimits.TRIMMED_ENTRIES
-                        + 2 * MailboxLimits.TAIL_ENTRIES;
+                CheckpointLimits.KEPT_ENTRIES
+                        + CheckpointLimits.TRIMMED_ENTRIES
+                        + 2 * CheckpointLimits.TAIL_ENTRIES;
         for (int i = 0; i < enough; i++) {
             rig.append(owner, "a", 1);
         }

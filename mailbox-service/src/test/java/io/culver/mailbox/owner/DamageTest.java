@@ -8,14 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;
@@ -218,7 +218,7 @@ class DamageTest {
     /** The search service then indexes all mail, for which it needs no history. */
     @Test
     void searchesContinueIfOnlyThePastIsDamaged() {
-        for (int i = 0; i < MailboxLimits.TAIL_ENTRIES; i++) {
+        for (int i = 0; i < CheckpointLimits.TAIL_ENTRIES; i++) {
             rig.append(writer, "a", 1);
         }
         eventually(() -> log().head(OwnerRig.ACCOUNT).flatMap(Head::checkpoint).isPresent());
@@ -227,7 +227,7 @@ class DamageTest {
         assertCorrupt(() -> reader.contentsSince(ModSeq.ZERO));
 
         assertEquals(
-                5 + MailboxLimits.TAIL_ENTRIES,
+                5 + CheckpointLimits.TAIL_ENTRIES,
                 reader.contentsToSearch(ModSeq.ZERO).emails().getLongCardinality());
         var damaged = new EntryId(new ModSeq(2), new EntryHash(new UUID(1, 2)));
         assertEquals(Optional.empty(), reader.contentsSince(new ModSeq(1), damaged));

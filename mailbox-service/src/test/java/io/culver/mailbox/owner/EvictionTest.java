@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.usecase.Notice;
-import io.culver.mailbox.usecase.Watch;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.watch.Notice;
+import io.culver.mailbox.watch.Watch;
+import io.culver.mailbox.watch.Watches;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.MailboxName;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.LogEntry;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;

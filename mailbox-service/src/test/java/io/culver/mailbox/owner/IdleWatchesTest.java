@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.usecase.Notice;
-import io.culver.mailbox.usecase.Watch;
-import io.culver.mailbox.usecase.Watches;
+import io.culver.mailbox.watch.Notice;
+import io.culver.mailbox.watch.Watch;
+import io.culver.mailbox.watch.Watches;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.NewContents;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** Searches during an import: the index lags by more changes than an owner has in memory. */
 class LaggingIndexTest {
-    private static final int LAG = MailboxLimits.REMEMBERED_ENTRIES + 100;
+    private static final int LAG = CheckpointLimits.REMEMBERED_ENTRIES + 100;
 
     private final AtomicInteger reads = new AtomicInteger();
     private final OwnerRig rig =

@@ -2,7 +2,7 @@ package io.culver.mailbox.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.mailbox.store.ObjectId;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.model.Quota;
 import java.util.List;
 import org.junit.jupiter.api.Test;

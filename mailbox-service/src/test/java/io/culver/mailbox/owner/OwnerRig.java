@@ -1,20 +1,22 @@
 package io.culver.mailbox.owner;
 
+import io.culver.accounts.directory.AccountDeletion;
+import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.mailbox.usecase.AccountRemoval;
-import io.culver.mailbox.usecase.DeleteContents;
-import io.culver.mailbox.usecase.IndexCopies;
-import io.culver.mailbox.usecase.NewMailNotices;
-import io.culver.mailbox.usecase.RestoreMail;
-import io.culver.mailbox.usecase.TextSearch;
+import io.culver.mailbox.upkeep.AccountLogLifecycle;
+import io.culver.mailbox.upkeep.AccountRemoval;
+import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.AppendResult;
 import io.culver.model.DataSize;
@@ -145,7 +147,12 @@ final class OwnerRig {
     AccountRemoval removals(AccountOwners node) {
         var files = new FileChunks(store.blobs(), Runnable::run);
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
-        return new AccountRemoval(store, node, copies);
+        var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
+        return new AccountRemoval(store.retentions(), deletion, node, copies);
+    }
+
+    AccountLogLifecycle mail(AccountOwners node) {
+        return new AccountLogLifecycle(store.accountLog(), node, _ -> {}, Runnable::run);
     }
 
     RestoreMail pastMail(AccountOwners node) {

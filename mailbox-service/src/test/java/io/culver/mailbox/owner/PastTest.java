@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.EntryId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailError;
@@ -175,7 +175,7 @@ class PastTest {
         }
         int archives = rig.checkpoints().readInstalled(checkpoint()).retained().archives().size();
 
-        assertTrue(archives > 8 && archives <= MailboxLimits.SMALL_ARCHIVES, "" + archives);
+        assertTrue(archives > 8 && archives <= RetentionLimits.SMALL_ARCHIVES, "" + archives);
         seen.forEach((time, state) -> States.assertSame(state, rig.owner().at(time)));
     }
 }

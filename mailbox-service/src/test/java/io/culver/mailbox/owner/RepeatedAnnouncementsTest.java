@@ -2,8 +2,8 @@ package io.culver.mailbox.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.mailbox.usecase.Announcements;
-import io.culver.mailbox.usecase.Peers;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.watch.Announcements;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

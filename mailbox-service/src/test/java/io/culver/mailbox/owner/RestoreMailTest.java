@@ -6,15 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.directory.Groups;
+import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.usecase.AccountHistory;
-import io.culver.mailbox.usecase.RestoreMail;
+import io.culver.mailbox.history.AccountHistory;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
@@ -357,7 +357,7 @@ class RestoreMailTest {
         fill("c", 1);
         List<String> lines = new ArrayList<>();
 
-        new AccountHistory(node, new Groups(rig.store()))
+        new AccountHistory(node, new Groups(rig.store().accounts()))
                 .list(
                         OwnerRig.ACCOUNT,
                         new AccountHistory.ChangeFilter(

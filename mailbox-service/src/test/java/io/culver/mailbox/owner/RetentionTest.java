@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ContentBlob;
-import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.NewMailNotices;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -125,7 +125,7 @@ class RetentionTest {
         assertNotKept(then);
         assertFalse(rig.node().sweep(OwnerRig.ACCOUNT), "mail may be being restored");
         assertTrue(isStored(email));
-        clock.advance(MailboxLimits.SWEEP_DELAY);
+        clock.advance(RetentionLimits.SWEEP_DELAY);
         assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
         assertFalse(isStored(email));
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
@@ -142,7 +142,7 @@ class RetentionTest {
         set(Duration.ZERO);
         clock.advance(Duration.ofMinutes(1));
         rig.node().setRetention(OwnerRig.ACCOUNT, Optional.empty());
-        clock.advance(MailboxLimits.SWEEP_DELAY);
+        clock.advance(RetentionLimits.SWEEP_DELAY);
         assertFalse(rig.node().sweep(OwnerRig.ACCOUNT));
         assertTrue(isStored(email));
         Instant upload = clock.instant().minus(Duration.ofDays(5)).minus(Duration.ofHours(2));
@@ -156,7 +156,7 @@ class RetentionTest {
         days(6);
         Instant then = clock.instant().minus(Duration.ofDays(4));
         set(Duration.ofDays(3));
-        clock.advance(MailboxLimits.SWEEP_DELAY.dividedBy(2));
+        clock.advance(RetentionLimits.SWEEP_DELAY.dividedBy(2));
         set(Duration.ofDays(30));
         assertNotKept(then);
     }
@@ -200,7 +200,7 @@ class RetentionTest {
         clock.advance(Duration.ofSeconds(1));
         assertFalse(rig.node().isWithinRetention(OwnerRig.ACCOUNT, deletion));
         assertFalse(rig.node().isBeyondRetention(OwnerRig.ACCOUNT, deletion));
-        clock.advance(MailboxLimits.SWEEP_DELAY);
+        clock.advance(RetentionLimits.SWEEP_DELAY);
         assertTrue(rig.node().isBeyondRetention(OwnerRig.ACCOUNT, deletion));
     }
 }

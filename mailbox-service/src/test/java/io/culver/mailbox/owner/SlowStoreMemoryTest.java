@@ -3,10 +3,10 @@ package io.culver.mailbox.owner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MemoryLimits;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -82,7 +82,7 @@ class SlowStoreMemoryTest {
         snapshots.writes.drainPermits();
         for (AccountId account : used) {
             var _ = node.owner(account).cached();
-            for (int i = 0; i < MailboxLimits.TAIL_ENTRIES_AT_EVICTION; i++) {
+            for (int i = 0; i < CheckpointLimits.TAIL_ENTRIES_AT_EVICTION; i++) {
                 rig.append(node.owner(account), "a", 1);
             }
             owners.add(new WeakReference<>(node.owner(account)));
@@ -97,7 +97,7 @@ class SlowStoreMemoryTest {
         snapshots.writes.release();
         for (AccountId account : used) {
             assertEquals(
-                    MailboxLimits.TAIL_ENTRIES_AT_EVICTION,
+                    CheckpointLimits.TAIL_ENTRIES_AT_EVICTION,
                     node.owner(account).current().messageCount());
         }
     }

@@ -3,9 +3,9 @@ package io.culver.mailbox.owner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MemoryLimits;
-import io.culver.mailbox.usecase.FetchRows;
 import io.culver.model.AccountId;
 import io.culver.model.AccountUse;
 import io.culver.model.DataSize;

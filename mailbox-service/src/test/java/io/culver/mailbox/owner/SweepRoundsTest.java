@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.SweepShare;
 import io.culver.mailbox.store.AccountLog;
-import io.culver.mailbox.store.DirectoryEntry;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.PasswordHash;
-import io.culver.mailbox.usecase.Peers;
-import io.culver.mailbox.usecase.SweepRounds;
-import io.culver.mailbox.usecase.SweepShare;
+import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -102,7 +102,10 @@ class SweepRoundsTest {
     @BeforeEach
     void addAccounts() {
         for (AccountId it : ACCOUNTS) {
-            rig.store().directory().add(new DirectoryEntry(login(it), it, new PasswordHash("$x$")));
+            rig.store()
+                    .accounts()
+                    .directory()
+                    .add(new DirectoryEntry(login(it), it, new PasswordHash("$x$")));
         }
     }
 
@@ -128,7 +131,7 @@ class SweepRoundsTest {
                     }
                 };
         new SweepRounds(
-                        rig.store().directory(),
+                        rig.store().accounts().directory(),
                         node,
                         rig.removals(node),
                         peers,
@@ -162,7 +165,10 @@ class SweepRoundsTest {
         var random = new Random(1);
         for (int i = ACCOUNTS.size(); i < 30_000; i++) {
             var id = new AccountId(new UUID(random.nextLong(), random.nextLong()));
-            rig.store().directory().add(new DirectoryEntry(login(id), id, new PasswordHash("$x$")));
+            rig.store()
+                    .accounts()
+                    .directory()
+                    .add(new DirectoryEntry(login(id), id, new PasswordHash("$x$")));
         }
         List<Double> counts = new ArrayList<>();
         onPause =
@@ -251,12 +257,13 @@ class SweepRoundsTest {
     void removesDeletedAccountsWithTheirSlice() {
         List<AccountId> deleted =
                 ACCOUNTS.stream().filter(it -> ACCOUNTS.indexOf(it) % 8 == 0).toList();
-        deleted.forEach(it -> rig.store().directory().delete(login(it), clock.instant()));
+        deleted.forEach(
+                it -> rig.store().accounts().directory().delete(login(it), clock.instant()));
         clock.advance(Duration.ofDays(365));
         runFor(Duration.ofMinutes(30));
 
         List<AccountId> left = new ArrayList<>();
-        rig.store().directory().forEachDeletion(it -> left.add(it.entry().account()));
+        rig.store().accounts().directory().forEachDeletion(it -> left.add(it.entry().account()));
         assertEquals(deleted.size() - 17, left.size(), 1); // an eighth of 45 minutes' slices
     }
 }

@@ -7,18 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.RetainedPast;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
+import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.store.Checkpoint;
-import io.culver.mailbox.store.ObjectId;
-import io.culver.mailbox.usecase.AppendMessages;
-import io.culver.mailbox.usecase.NewMailNotices;
-import io.culver.mailbox.usecase.RestoreMail;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.ReplacedPort;
+import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
 import io.culver.model.BlobId;
@@ -416,7 +418,7 @@ class SweeperTest {
         var appends =
                 new AppendMessages(
                         node,
-                        rig.store().with(new DyingAtAMeta(rig.store().messages())),
+                        ReplacedPort.in(rig.store(), new DyingAtAMeta(rig.store().messages())),
                         notices,
                         clock,
                         new Random(5),
@@ -478,7 +480,7 @@ class SweeperTest {
     void refusesRestoresThatTakeTooLong() {
         AccountOwner owner = begin();
         var then = clock.instant();
-        clock.advance(Duration.ofDays(14).plus(MailboxLimits.RESTORE_TIME).plusSeconds(1));
+        clock.advance(Duration.ofDays(14).plus(RetentionLimits.RESTORE_TIME).plusSeconds(1));
 
         assertEquals(
                 MailError.CANNOT,

@@ -1,5 +1,6 @@
 package io.culver.mailbox.store;
 
+import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
@@ -9,7 +10,6 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
-import io.culver.mailbox.usecase.DeleteContents;
 import io.culver.model.AccountId;
 import io.culver.model.AppendResult;
 import io.culver.model.DataSize;

@@ -4,7 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.store.AccountDirectory.Outcome;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountDirectory.Outcome;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.time.Instant;

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.CredentialStore;
+import io.culver.accounts.store.StoredCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.util.List;
@@ -17,7 +19,7 @@ public abstract class CredentialStoreContract {
     private static final int RACERS = 8;
 
     /** Leaves room for encryption. */
-    private static final int LARGEST = MailboxLimits.CREDENTIAL_OCTETS - 32;
+    private static final int LARGEST = AccountLimits.CREDENTIAL_OCTETS - 32;
 
     private final AccountId account = new AccountId(UUID.randomUUID());
 
@@ -92,7 +94,7 @@ public abstract class CredentialStoreContract {
     void refusesValuesThatAreTooLarge() {
         StoredCredential first = credential("a", 20);
         assertTrue(credentials().add(account, first));
-        Octets tooLarge = Octets.wrap(new byte[MailboxLimits.CREDENTIAL_OCTETS + 1]);
+        Octets tooLarge = Octets.wrap(new byte[AccountLimits.CREDENTIAL_OCTETS + 1]);
         assertThrows(
                 IllegalArgumentException.class,
                 () -> credentials().replace(account, first, tooLarge));

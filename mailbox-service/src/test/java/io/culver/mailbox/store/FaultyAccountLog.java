@@ -1,5 +1,6 @@
 package io.culver.mailbox.store;
 
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.GrantKey;
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.time.Duration;

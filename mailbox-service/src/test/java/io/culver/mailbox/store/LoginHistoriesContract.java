@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.LoginHistories;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import java.time.Instant;
@@ -30,7 +32,7 @@ public abstract class LoginHistoriesContract {
     @Test
     void returnsTheLastHistory() {
         StoredLogins first = logins(0, Optional.empty());
-        StoredLogins second = logins(MailboxLimits.LOGINS_OCTETS, Optional.of(TIME));
+        StoredLogins second = logins(AccountLimits.LOGINS_OCTETS, Optional.of(TIME));
         assertEquals(Optional.empty(), histories().find(account));
         assertTrue(histories().swap(account, Optional.empty(), first));
         assertEquals(Optional.of(first), histories().find(account));
@@ -83,7 +85,7 @@ public abstract class LoginHistoriesContract {
     void refusesHistoriesThatAreTooLarge() {
         assertThrows(
                 IllegalArgumentException.class,
-                () -> logins(MailboxLimits.LOGINS_OCTETS + 1, Optional.empty()));
+                () -> logins(AccountLimits.LOGINS_OCTETS + 1, Optional.empty()));
     }
 
     private static StoredLogins logins(int size, Optional<Instant> last) {

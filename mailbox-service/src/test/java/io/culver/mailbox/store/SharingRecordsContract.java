@@ -2,7 +2,8 @@ package io.culver.mailbox.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.culver.mailbox.store.SharingRecords.Owner;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.accounts.store.SharingRecords.Owner;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.culver.mailbox.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;

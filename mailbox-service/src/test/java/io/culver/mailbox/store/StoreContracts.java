@@ -1,5 +1,10 @@
 package io.culver.mailbox.store;
 
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.CredentialStore;
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.LoginHistories;
+import io.culver.accounts.store.SharingRecords;
 import org.junit.jupiter.api.Nested;
 
 /** Runs all contracts on one store. The test of each adapter extends this and returns its store. */
@@ -58,7 +63,7 @@ public abstract class StoreContracts {
     class Directory extends AccountDirectoryContract {
         @Override
         protected AccountDirectory directory() {
-            return store().directory();
+            return store().accounts().directory();
         }
     }
 
@@ -66,7 +71,7 @@ public abstract class StoreContracts {
     class Credentials extends CredentialStoreContract {
         @Override
         protected CredentialStore credentials() {
-            return store().credentials();
+            return store().accounts().credentials();
         }
     }
 
@@ -74,7 +79,7 @@ public abstract class StoreContracts {
     class Logins extends LoginHistoriesContract {
         @Override
         protected LoginHistories histories() {
-            return store().logins();
+            return store().accounts().logins();
         }
     }
 
@@ -90,7 +95,7 @@ public abstract class StoreContracts {
     class Grants extends GrantRecordsContract {
         @Override
         protected GrantRecords records() {
-            return store().grants();
+            return store().accounts().grants();
         }
     }
 
@@ -98,7 +103,7 @@ public abstract class StoreContracts {
     class Sharing extends SharingRecordsContract {
         @Override
         protected SharingRecords records() {
-            return store().sharing();
+            return store().accounts().sharing();
         }
     }
 

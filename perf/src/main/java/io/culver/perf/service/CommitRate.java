@@ -1,7 +1,6 @@
 package io.culver.perf.service;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.cassandra.CassandraConfig;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.AccountId;
 import io.culver.perf.report.Quantity;
@@ -11,6 +10,7 @@ import io.culver.perf.report.Target;
 import io.culver.perf.report.Unit;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
+import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;

@@ -1,7 +1,6 @@
 package io.culver.perf.service;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.embedded.EmbeddedConfig;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.Flag;
@@ -23,6 +22,7 @@ import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.StoreResponse;
+import io.culver.storage.embedded.EmbeddedConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package io.culver.perf.service;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.store.DirectoryEntry;
-import io.culver.mailbox.store.PasswordHash;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -88,7 +88,9 @@ final class LocalMailboxService implements AutoCloseable {
         var account = new AccountId(UUID.randomUUID());
         store.accountLog().create(account);
         var login = new LoginName(account.toString());
-        store.directory().add(new DirectoryEntry(login, account, new PasswordHash("$none$")));
+        store.accounts()
+                .directory()
+                .add(new DirectoryEntry(login, account, new PasswordHash("$none$")));
         return account;
     }
 

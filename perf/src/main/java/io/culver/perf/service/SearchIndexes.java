@@ -1,7 +1,6 @@
 package io.culver.perf.service;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.embedded.EmbeddedConfig;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -19,6 +18,7 @@ import io.culver.search.SearchConfig;
 import io.culver.search.SearchService;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.index.IndexSettings;
+import io.culver.storage.embedded.EmbeddedConfig;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;

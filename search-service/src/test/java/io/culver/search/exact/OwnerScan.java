@@ -1,10 +1,10 @@
 package io.culver.search.exact;
 
+import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.search.TextScan;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.DamagedContents;
-import io.culver.mailbox.usecase.TextScan;
 import io.culver.mime.text.AttachedDocuments;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;

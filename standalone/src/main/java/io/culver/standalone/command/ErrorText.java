@@ -1,8 +1,8 @@
 package io.culver.standalone.command;
 
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.model.MailException;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.storage.UnusableStoreException;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package io.culver.standalone.command;
 
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.storage.UnusableStoreException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

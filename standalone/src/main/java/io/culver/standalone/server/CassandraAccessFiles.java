@@ -1,10 +1,10 @@
 package io.culver.standalone.server;
 
 import io.culver.imap.netty.CertificateFiles;
-import io.culver.mailbox.store.cassandra.CassandraAccess;
 import io.culver.model.Secret;
 import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.storage.cassandra.CassandraAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

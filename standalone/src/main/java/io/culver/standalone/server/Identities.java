@@ -1,13 +1,13 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.directory.IdentitySources;
-import io.culver.mailbox.directory.NameForms;
-import io.culver.mailbox.directory.certificate.ClientCertificates;
-import io.culver.mailbox.directory.ldap.LdapConfig;
-import io.culver.mailbox.directory.ldap.LdapPasswords;
-import io.culver.mailbox.directory.token.OpenIdConfig;
-import io.culver.mailbox.directory.token.OpenIdConfig.Introspection;
-import io.culver.mailbox.directory.token.OpenIdProvider;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.certificate.ClientCertificates;
+import io.culver.accounts.source.ldap.LdapConfig;
+import io.culver.accounts.source.ldap.LdapPasswords;
+import io.culver.accounts.source.oidc.OpenIdConfig;
+import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
+import io.culver.accounts.source.oidc.OpenIdProvider;
 import io.culver.model.Secret;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.LdapSettings;

@@ -1,12 +1,12 @@
 package io.culver.standalone.server;
 
+import io.culver.accounts.history.Countries;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.login.Countries;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.usecase.Peers;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
@@ -88,7 +88,8 @@ final class MailboxRole {
         process.management()
                 .decide(
                         Management.STORE,
-                        new StoreProbe(it -> store.directory().find(it), process.threads()));
+                        new StoreProbe(
+                                it -> store.accounts().directory().find(it), process.threads()));
         return closers.add(
                 new MailboxService(
                         config(),

@@ -1,7 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.UnreachableStoreException;
+import io.culver.storage.UnreachableStoreException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;

@@ -1,12 +1,10 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.credential.SealedCredentials;
-import io.culver.mailbox.credential.SealingKeys;
+import io.culver.accounts.credential.SealedCredentials;
+import io.culver.accounts.credential.SealingKeys;
+import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.cassandra.AcceptedRisks;
-import io.culver.mailbox.store.cassandra.CassandraConfig;
 import io.culver.mailbox.store.cassandra.CassandraStore;
-import io.culver.mailbox.store.embedded.EmbeddedConfig;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
@@ -14,6 +12,9 @@ import io.culver.standalone.config.CassandraSettings;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.config.StoreKind;
+import io.culver.storage.cassandra.AcceptedRisks;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
@@ -31,7 +32,25 @@ final class Stores {
     static Store open(Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
         SealingKeys keys = keys(settings.mailbox().credentialKeys());
         Store store = unsealed(settings, telemetry, meters);
-        return store.with(new SealedCredentials(store.credentials(), keys));
+        AccountStore plain = store.accounts();
+        var sealed =
+                new AccountStore(
+                        plain.directory(),
+                        new SealedCredentials(plain.credentials(), keys),
+                        plain.logins(),
+                        plain.grants(),
+                        plain.sharing());
+        return new Store(
+                store.accountLog(),
+                store.snapshots(),
+                store.messages(),
+                store.blobs(),
+                store.indexManifests(),
+                store.retentions(),
+                sealed,
+                store.backup(),
+                store.lostChanges(),
+                store.onClose());
     }
 
     /** Checks the settings of the store without opening it. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.directory.certificate.ClientCertificates;
+import io.culver.accounts.source.certificate.ClientCertificates;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;

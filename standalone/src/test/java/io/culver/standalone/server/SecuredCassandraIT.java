@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.standalone.config.Settings;
+import io.culver.storage.UnusableStoreException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
@@ -75,7 +75,8 @@ class SecuredCassandraIT {
                         "keyspace",
                         "own");
         try (Store store = open(own)) {
-            assertEquals(Optional.empty(), store.directory().find(new LoginName("anne")));
+            assertEquals(
+                    Optional.empty(), store.accounts().directory().find(new LoginName("anne")));
         }
     }
 

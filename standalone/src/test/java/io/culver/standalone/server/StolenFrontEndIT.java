@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.domain.Grant.Right;
-import io.culver.mailbox.grant.Grants;
+import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.session.Grants;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -291,7 +291,10 @@ class StolenFrontEndIT {
         try (Settings settings = Settings.of(cassandra.settings());
                 Store store =
                         Stores.open(settings, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
-            return new Grants(store.grants(), Clock.fixed(past, ZoneOffset.UTC), new SecureRandom())
+            return new Grants(
+                            store.accounts().grants(),
+                            Clock.fixed(past, ZoneOffset.UTC),
+                            new SecureRandom())
                     .issue(identity, EnumSet.allOf(Right.class), past, "", holder);
         }
     }

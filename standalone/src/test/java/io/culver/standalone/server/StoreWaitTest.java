@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.UnreachableStoreException;
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.storage.UnreachableStoreException;
+import io.culver.storage.UnusableStoreException;
 import java.net.ConnectException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,8 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.model.BlobId;
 import io.culver.model.Octets;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

@@ -11,6 +11,7 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.storage.cassandra.CqlClient;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.culver.mailbox.store.cassandra;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.CallSizes;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;

@@ -1,17 +1,15 @@
 package io.culver.mailbox.store.cassandra;
 
-import com.datastax.oss.driver.api.core.CqlSession;
-import com.datastax.oss.driver.api.core.DriverException;
-import io.culver.mailbox.store.LostChanges;
+import io.culver.accounts.store.cassandra.CassandraAccountStore;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.StoreBackup;
-import io.culver.mailbox.store.UnreachableStoreException;
-import io.culver.mailbox.store.UnusableStoreException;
 import io.culver.model.DataSize;
-import io.micrometer.core.instrument.Gauge;
+import io.culver.storage.LostChanges;
+import io.culver.storage.StoreBackup;
+import io.culver.storage.cassandra.CassandraCluster;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.CqlClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-import io.opentelemetry.instrumentation.cassandra.v4_4.CassandraTelemetry;
 import java.util.function.Predicate;
 
 /** A store in a keyspace of a Cassandra cluster, shared by any number of processes. */
@@ -21,48 +19,10 @@ public final class CassandraStore {
 
     private CassandraStore() {}
 
-    /**
-     * Connects, checks that the cluster guarantees what the store relies on, and creates or
-     * upgrades the keyspace.
-     *
-     * @param telemetry gets a span for each statement
-     * @param meters get the number of nodes that {@link StartupChecks} rejects
-     * @throws UnreachableStoreException if the cluster does not answer within about 15 seconds
-     * @throws UnusableStoreException if it refuses the login, has no such data centre, or is not
-     *     configured as the store needs it
-     */
+    /** Opens the store, and fails as {@link CassandraCluster#open}. */
     public static Store open(
             CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
-        boolean joinsSmallMessages;
-        var connector = new Connector(config);
-        try (CqlSession session = connector.connectToChangeTheSchema()) {
-            var checks = new StartupChecks(session, config);
-            checks.checkNodes();
-            var schema = new SchemaMigrator(session, config);
-            schema.migrate();
-            joinsSmallMessages = config.joinsSmallMessages() || schema.joinsSmallMessages();
-            checks.checkTables();
-            checks.checkHome();
-        } catch (DriverException e) {
-            throw new StartFailure(config, e).whileOpening();
-        }
-        var unsupported = new UnsupportedNodes(config);
-        CqlSession session =
-                CassandraTelemetry.create(telemetry).wrap(connector.connectToKeyspace(unsupported));
-        try {
-            Store store =
-                    storeOn(new CqlClient(session, config.requestTimeout()), joinsSmallMessages);
-            Gauge.builder("culver_cassandra_unfit_nodes", unsupported, UnsupportedNodes::count)
-                    .strongReference(true)
-                    .register(meters);
-            return store;
-        } catch (DriverException e) {
-            session.close();
-            throw new StartFailure(config, e).whileOpening();
-        } catch (RuntimeException e) {
-            session.close();
-            throw e;
-        }
+        return CassandraCluster.open(config, telemetry, meters, CassandraStore::storeOn);
     }
 
     private static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
@@ -75,16 +35,9 @@ public final class CassandraStore {
                 new CassandraSnapshotStore(new AccountObjectTable(client)),
                 new CassandraMessageStore(client, metas, blobs, isBesideMeta),
                 blobs,
-                new CassandraAccountDirectory(
-                        new LoginTable(client),
-                        new AccountNameTable(client),
-                        new DeletedAccountTable(client)),
-                new CassandraCredentialStore(new CredentialTable(client)),
-                new CassandraLoginHistories(new LoginHistoryTable(client)),
-                new CassandraIndexManifests(new IndexManifestTable(client)),
-                new CassandraGrantRecords(new GrantKeyTable(client), new SessionEndTable(client)),
-                new SharedWithTable(client),
+                new IndexManifestTable(client),
                 new RetentionTable(client),
+                CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,
                 client::close);

@@ -3,8 +3,12 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.IndexManifest;
+import io.culver.mailbox.store.IndexManifests;
 import io.culver.model.AccountId;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -12,7 +16,7 @@ import java.util.UUID;
  * Table {@code index_manifest}: one partition per account. Written conditionally only and read at
  * LOCAL_SERIAL, so that manifests are linearizable.
  */
-final class IndexManifestTable {
+final class IndexManifestTable implements IndexManifests {
     private static final String SWAP =
             """
             UPDATE index_manifest SET version = :next, manifest = :manifest
@@ -39,7 +43,8 @@ final class IndexManifestTable {
         select = client.prepare(SELECT);
     }
 
-    Optional<IndexManifest> select(AccountId account) {
+    @Override
+    public Optional<IndexManifest> find(AccountId account) {
         return client.row(
                         select.bind()
                                 .setUuid("account", account.value())
@@ -50,8 +55,10 @@ final class IndexManifestTable {
                                 Columns.uuid(row, "version"), Columns.octets(row, "manifest")));
     }
 
-    /** Replaces a manifest. If there is no row, the condition that the version is null holds. */
-    CasOutcome swap(AccountId account, Optional<UUID> expected, IndexManifest next) {
+    /** If there is no row, the condition that the version is null holds. */
+    @Override
+    public boolean swap(AccountId account, Optional<UUID> expected, IndexManifest next) {
+        CallSizes.checkManifest(next);
         BoundStatement bound =
                 swap.bind()
                         .setUuid("account", account.value())
@@ -59,11 +66,16 @@ final class IndexManifestTable {
                         .setByteBuffer("manifest", next.octets().asReadOnlyBuffer())
                         .setToNull("expected");
         return client.conditionally(
-                expected.isPresent() ? bound.setUuid("expected", expected.get()) : bound);
+                        expected.isPresent() ? bound.setUuid("expected", expected.get()) : bound)
+                .isApplied();
     }
 
-    CasOutcome delete(AccountId account, UUID expected) {
+    @Override
+    public boolean delete(AccountId account, UUID expected) {
         return client.conditionally(
-                delete.bind().setUuid("account", account.value()).setUuid("expected", expected));
+                        delete.bind()
+                                .setUuid("account", account.value())
+                                .setUuid("expected", expected))
+                .isApplied();
     }
 }

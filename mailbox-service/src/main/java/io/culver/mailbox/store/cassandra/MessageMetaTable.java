@@ -6,6 +6,8 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.HashMap;

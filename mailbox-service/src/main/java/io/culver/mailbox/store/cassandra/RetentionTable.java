@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
+import io.culver.storage.cassandra.CqlClient;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.culver.mailbox.store.embedded;
 
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.CallSizes;
-import io.culver.mailbox.store.Checkpoint;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
@@ -14,6 +14,11 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.Batch;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.LockStripes;
+import io.culver.storage.embedded.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;

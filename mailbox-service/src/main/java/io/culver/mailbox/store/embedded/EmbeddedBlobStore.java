@@ -6,6 +6,9 @@ import io.culver.model.BlobId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.RowKeys;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,12 +18,6 @@ import java.util.Map;
  * the next append to an account's log makes them durable.
  */
 final class EmbeddedBlobStore implements BlobStore {
-    /**
-     * Largest chunk that RocksDB compresses, which is faster and keeps its memory uncompressed.
-     * Also the largest message whose rows {@link WriteQueue} carries to the next write.
-     */
-    static final int SMALL_OCTETS = 30 << 10;
-
     private final Database database;
 
     EmbeddedBlobStore(Database database) {
@@ -29,7 +26,7 @@ final class EmbeddedBlobStore implements BlobStore {
 
     @Override
     public boolean compresses(int octets) {
-        return octets <= SMALL_OCTETS;
+        return octets <= Database.SMALL_CHUNK_OCTETS;
     }
 
     @Override

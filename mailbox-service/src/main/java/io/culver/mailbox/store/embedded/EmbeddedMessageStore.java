@@ -12,6 +12,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.RowKeys;
+import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -28,7 +32,7 @@ final class EmbeddedMessageStore implements MessageStore {
     private static final int BATCH = 32;
 
     /**
-     * Sort keys are read in one range if at least one in so many ids of the range is wanted. A row
+     * Sort keys are read in one range if it has at most this many ids for each wanted one. A row
      * read by its key costs several times as much as one of a range.
      */
     private static final int DENSE = 4;
@@ -52,7 +56,7 @@ final class EmbeddedMessageStore implements MessageStore {
     /** Whether no row makes the caller wait for the disk. */
     @Override
     public boolean keepsOctets(DataSize size) {
-        return size.octets() <= EmbeddedBlobStore.SMALL_OCTETS;
+        return size.octets() <= Database.SMALL_CHUNK_OCTETS;
     }
 
     @Override

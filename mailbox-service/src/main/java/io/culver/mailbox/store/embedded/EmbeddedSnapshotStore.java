@@ -1,12 +1,15 @@
 package io.culver.mailbox.store.embedded;
 
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.CallSizes;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.RowKeys;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;

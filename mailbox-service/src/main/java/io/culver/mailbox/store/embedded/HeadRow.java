@@ -1,13 +1,14 @@
 package io.culver.mailbox.store.embedded;
 
-import io.culver.mailbox.store.Checkpoint;
+import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.CommitId;
 import io.culver.mailbox.store.Head;
-import io.culver.mailbox.store.ObjectId;
 import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.storage.embedded.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;

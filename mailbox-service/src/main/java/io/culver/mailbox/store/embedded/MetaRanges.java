@@ -6,6 +6,9 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.RowKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +24,7 @@ final class MetaRanges {
     /** Ids from which on a range is worth it. */
     private static final int IDS_MIN = 8;
 
-    /** At least one in so many ids of a range must be wanted: the others are read in vain. */
+    /** A range has at most this many ids for each one that is wanted. */
     private static final int DENSE = 2;
 
     /** Size at which a range ends. The caller handles it while the next one is read. */

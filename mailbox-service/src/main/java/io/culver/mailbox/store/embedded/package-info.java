@@ -1,7 +1,6 @@
 /**
- * The store of a single machine: a RocksDB database in the process, with a synchronous write-ahead
- * log. Only {@code Database} and the classes that it uses call RocksDB; the others define keys and
- * values, one class per port.
+ * Mail in RocksDB, the store of a single machine. One class for each port defines its keys and
+ * values.
  */
 @NullMarked
 package io.culver.mailbox.store.embedded;

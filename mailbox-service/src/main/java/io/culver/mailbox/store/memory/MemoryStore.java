@@ -1,8 +1,9 @@
 package io.culver.mailbox.store.memory;
 
-import io.culver.mailbox.store.LostChanges;
+import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.StoreBackup;
+import io.culver.storage.LostChanges;
+import io.culver.storage.StoreBackup;
 
 /** A store in maps, lost when the process ends: for tests, simulations and trying Culver out. */
 public final class MemoryStore {
@@ -15,13 +16,9 @@ public final class MemoryStore {
                 new MemorySnapshotStore(),
                 new MemoryMessageStore(),
                 new MemoryBlobStore(),
-                new MemoryAccountDirectory(),
-                new MemoryCredentialStore(),
-                new MemoryLoginHistories(),
                 new MemoryIndexManifests(),
-                new MemoryGrantRecords(),
-                new MemorySharingRecords(),
                 new MemoryRetentionSettings(),
+                MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,
                 () -> {});

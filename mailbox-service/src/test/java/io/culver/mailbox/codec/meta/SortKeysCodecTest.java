@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.OrderingLimits;
 import io.culver.mailbox.order.MessageKeyExtractor;
 import io.culver.mailbox.order.MessageKeys;
 import io.culver.mailbox.order.NeededKeys;
@@ -148,7 +148,7 @@ class SortKeysCodecTest {
 
         String ids = "<%s@a.org>\r\n ";
         String references =
-                IntStream.range(0, MailboxLimits.REFERENCES)
+                IntStream.range(0, OrderingLimits.REFERENCES)
                         .mapToObj(ids::formatted)
                         .collect(Collectors.joining("", "References: ", "<0@a.org>\r\n"));
         assertTrue(decode(SortKeysCodec.encode(ACCOUNT, EMAIL, meta(references))).isPresent());

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MessageStoreContract;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.StoreContracts;
+import io.culver.storage.cassandra.SharedCassandra;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;

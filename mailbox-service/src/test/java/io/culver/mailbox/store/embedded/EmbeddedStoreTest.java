@@ -2,6 +2,7 @@ package io.culver.mailbox.store.embedded;
 
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.StoreContracts;
+import io.culver.storage.embedded.EmbeddedConfig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

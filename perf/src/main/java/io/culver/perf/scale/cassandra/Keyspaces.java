@@ -6,7 +6,7 @@ import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
-import io.culver.mailbox.store.PasswordHash;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.testkit.cassandra.CassandraNode;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,0 +1,235 @@
+package io.culver.accounts;
+
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.credential.FurtherCredentials;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.EquivalentNames;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.directory.MailLifecycle;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.directory.Recipients;
+import io.culver.accounts.directory.SharedWithAnyone;
+import io.culver.accounts.grpc.AdmissionGrpcService;
+import io.culver.accounts.grpc.DirectoryGrpcService;
+import io.culver.accounts.grpc.GroupAdministrationGrpcService;
+import io.culver.accounts.grpc.LimitAdministrationGrpcService;
+import io.culver.accounts.grpc.LoginAdministrationGrpcService;
+import io.culver.accounts.grpc.SessionAdministrationGrpcService;
+import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.login.ScramLogins;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.session.Grants;
+import io.culver.accounts.session.RevokedLogins;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountStore;
+import io.culver.model.admission.GuessMemory;
+import io.grpc.BindableService;
+import io.micrometer.core.instrument.Gauge;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+
+/** Creates and owns the objects for accounts, passwords and logins. */
+public final class AccountService implements AutoCloseable {
+    private final ExecutorService recording =
+            new ThreadPoolExecutor(
+                    4,
+                    4,
+                    0,
+                    TimeUnit.SECONDS,
+                    new ArrayBlockingQueue<>(LoginHistoryLimits.RECORDED_LOGINS_QUEUE),
+                    Thread.ofVirtual().factory(),
+                    new ThreadPoolExecutor.DiscardPolicy());
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+    private final AccountStore store;
+    private final Passwords passwords;
+    private final Accounts accounts;
+    private final Grants grants;
+    private final RevokedLogins revoked;
+    private final LoginHistory logins;
+    private final List<BindableService> forNodes;
+    private final List<BindableService> forOperators;
+
+    /**
+     * Creates the service.
+     *
+     * @param identities other systems that authenticate users; closed by the caller, after this
+     */
+    public AccountService(
+            AccountsConfig config,
+            AccountStore plainStore,
+            IdentitySources identities,
+            MailLifecycle mail,
+            AccountEnvironment node) {
+        Clock clock = node.clock();
+        RandomGenerator random = node.random();
+        var forms = new NameForms(config.defaultDomain());
+        store = decorated(plainStore, forms, clock);
+        passwords =
+                new Passwords(
+                        clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
+        accounts = new Accounts(store, mail, passwords, clock, random);
+        grants = grants(node);
+        revoked = new RevokedLogins(grants, node.sessions());
+        accounts.onAccessChange(revoked);
+        var further =
+                FurtherCredentials.in(
+                        store.credentials(), node.threads(), revoked::revoked, clock, random);
+        ScramLogins scram = scram(config.scram(), node, further.stored());
+        GuessMemory guesses = guesses(node);
+        var authenticator =
+                new Authenticator(
+                        store.directory(),
+                        passwords,
+                        further,
+                        scram,
+                        identities,
+                        accounts,
+                        guesses::position);
+        logins = history(config, node);
+        forNodes =
+                List.of(
+                        new AdmissionGrpcService(guesses),
+                        directory(node, forms, identities, authenticator));
+        forOperators =
+                List.of(
+                        new SessionAdministrationGrpcService(
+                                accounts, node.sessions(), revoked, node.streams()),
+                        new LoginAdministrationGrpcService(accounts, further, logins),
+                        new LimitAdministrationGrpcService(guesses, node.otherNodes()),
+                        new GroupAdministrationGrpcService(new Groups(store)));
+    }
+
+    private static AccountStore decorated(AccountStore plain, NameForms forms, Clock clock) {
+        return new AccountStore(
+                new EquivalentNames(plain.directory(), forms),
+                plain.credentials(),
+                plain.logins(),
+                plain.grants(),
+                new SharedWithAnyone(plain.sharing(), clock));
+    }
+
+    private BindableService directory(
+            AccountEnvironment node,
+            NameForms forms,
+            IdentitySources identities,
+            Authenticator authenticator) {
+        return new DirectoryGrpcService(
+                authenticator,
+                passwords,
+                logins,
+                grants,
+                node.clock(),
+                accounts,
+                new Recipients(store, accounts, forms, identities, node.clock()),
+                node.streams());
+    }
+
+    private Grants grants(AccountEnvironment node) {
+        var signed = new Grants(store.grants(), node.clock(), node.random());
+        every(
+                AccountLimits.FIRST_CLEANUP,
+                AccountLimits.CLEANUP_INTERVAL,
+                node.threads(),
+                signed::deleteOldRecords);
+        return signed;
+    }
+
+    private LoginHistory history(AccountsConfig config, AccountEnvironment node) {
+        var history =
+                new LoginHistory(
+                        store,
+                        recording,
+                        node.clock(),
+                        node.random(),
+                        config.countries(),
+                        node.meters());
+        Duration period = Duration.ofMinutes(10);
+        every(period, period, recording, history::writeCounted);
+        return history;
+    }
+
+    private void every(Duration first, Duration period, Executor threads, Runnable task) {
+        var _ =
+                timer.scheduleAtFixedRate(
+                        () -> threads.execute(task),
+                        first.toMillis(),
+                        period.toMillis(),
+                        TimeUnit.MILLISECONDS);
+    }
+
+    private ScramLogins scram(
+            boolean isEnabled, AccountEnvironment node, CredentialRepository credentials) {
+        var scram =
+                new ScramLogins(
+                        isEnabled,
+                        store.directory(),
+                        passwords,
+                        credentials,
+                        node.clock(),
+                        node.random());
+        accounts.onNewPassword(scram::learn);
+        return scram;
+    }
+
+    private static GuessMemory guesses(AccountEnvironment node) {
+        var guesses = new GuessMemory(node.clock(), node.random());
+        Gauge.builder("culver_held_logins", guesses, it -> it.held().size())
+                .register(node.meters());
+        return guesses;
+    }
+
+    /** The store as all others must use it: it knows the forms of a name. */
+    public AccountStore store() {
+        return store;
+    }
+
+    public Accounts accounts() {
+        return accounts;
+    }
+
+    public Grants grants() {
+        return grants;
+    }
+
+    public RevokedLogins revokedLogins() {
+        return revoked;
+    }
+
+    /** The gRPC services for front ends and other nodes. The caller checks who calls them. */
+    public List<BindableService> forNodes() {
+        return forNodes;
+    }
+
+    /** The gRPC services for operators. The caller checks who calls them. */
+    public List<BindableService> forOperators() {
+        return forOperators;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        passwords.close();
+        logins.flush();
+        recording.shutdown();
+        try {
+            var _ =
+                    recording.awaitTermination(
+                            LoginHistoryLimits.RECORDING_TIME.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.culver.accounts.credential;
+
+import io.culver.accounts.domain.ExtraCredential.ActsForOthers;
+import io.culver.model.AccountId;
+import java.util.function.BiConsumer;
+
+/** Users who may act for all others, such as programs that move mail or groupware. */
+public final class ActingUsers {
+    private final CredentialRepository credentials;
+    private final BiConsumer<AccountId, String> onRevocation;
+
+    ActingUsers(CredentialRepository credentials, BiConsumer<AccountId, String> onRevocation) {
+        this.credentials = credentials;
+        this.onRevocation = onRevocation;
+    }
+
+    /** Lets the user of this account act for others from now on. */
+    public void add(AccountId account) {
+        credentials.put(account, new ActsForOthers());
+    }
+
+    /** Revokes this right, and ends the user's sessions for others. */
+    public void remove(AccountId account) {
+        var _ = credentials.delete(account, ActsForOthers.ID);
+        onRevocation.accept(account, ActsForOthers.ID);
+    }
+
+    public boolean contains(AccountId account) {
+        return !CredentialRepository.all(credentials.list(account), ActsForOthers.class).isEmpty();
+    }
+}

@@ -1,0 +1,118 @@
+package io.culver.accounts.credential;
+
+import io.culver.accounts.domain.ExtraCredential;
+import io.culver.accounts.domain.ExtraCredential.SecondFactor;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.Secret;
+import io.culver.model.login.Identity;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.random.RandomGenerator;
+
+/** Accounts whose password alone is not enough to log in. */
+public final class SecondFactors {
+    private final CredentialRepository credentials;
+    private final BiConsumer<AccountId, String> onRevocation;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    SecondFactors(
+            CredentialRepository credentials,
+            BiConsumer<AccountId, String> onRevocation,
+            Clock clock,
+            RandomGenerator random) {
+        this.credentials = credentials;
+        this.onRevocation = onRevocation;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /** Refuses the password alone from now on, and ends the sessions that it opened. */
+    public void require(AccountId account) {
+        require(account, Octets.EMPTY);
+    }
+
+    private void require(AccountId account, Octets seed) {
+        credentials.put(account, new SecondFactor(seed, 0));
+        onRevocation.accept(account, Identity.PASSWORD);
+    }
+
+    /**
+     * As {@link #require(AccountId)}, but accepts the password if a one-time code follows it.
+     * Returns the seed of the codes, a new one each time.
+     */
+    public Octets requireWithCodes(AccountId account) {
+        byte[] octets = new byte[OneTimeCode.SEED_OCTETS];
+        random.nextBytes(octets);
+        Octets seed = Octets.wrap(octets);
+        require(account, seed);
+        return seed;
+    }
+
+    /** Accepts the password alone from now on. */
+    public void remove(AccountId account) {
+        var _ = credentials.delete(account, SecondFactor.ID);
+    }
+
+    /** Separates a one-time code from the password that a client has given. */
+    public Check check(AccountId account, List<ExtraCredential> own, Secret given) {
+        Optional<SecondFactor> factor =
+                CredentialRepository.all(own, SecondFactor.class).stream().findFirst();
+        if (factor.isEmpty()) {
+            return new Check(given, false, () -> {});
+        }
+        byte[] octets = given.reveal();
+        int end = Math.max(0, octets.length - OneTimeCode.DIGITS);
+        String code = new String(octets, end, octets.length - end, StandardCharsets.ISO_8859_1);
+        OptionalLong step =
+                factor.get().seed().size() == 0
+                        ? OptionalLong.empty()
+                        : OneTimeCode.step(factor.get().seed(), code, clock.instant());
+        return step.isEmpty()
+                ? new Check(given, true, SecondFactors::refuse)
+                : new Check(
+                        Secret.of(Arrays.copyOf(octets, end)),
+                        true,
+                        () -> spend(account, step.getAsLong()));
+    }
+
+    /**
+     * What a login must do.
+     *
+     * @param password what must be the account's password
+     * @param isRequired whether there is a second factor. Then the time of a failed login must not
+     *     reveal whether the password was right.
+     * @param confirmation to be run once the password is verified: fails with {@code
+     *     AUTHENTICATION_FAILED} if the second factor is missing, or was used before
+     */
+    public record Check(Secret password, boolean isRequired, Runnable confirmation) {}
+
+    private static void refuse() {
+        throw new MailException(
+                MailError.AUTHENTICATION_FAILED, "The password needs a second factor");
+    }
+
+    /** Accepts each code at most once, on all nodes together. RFC 6238 §5.2 */
+    private void spend(AccountId account, long step) {
+        boolean isFirst =
+                credentials.change(
+                        account,
+                        SecondFactor.ID,
+                        current ->
+                                current.map(SecondFactor.class::cast)
+                                        .filter(factor -> factor.lastStep() < step)
+                                        .map(factor -> new SecondFactor(factor.seed(), step)));
+        if (!isFirst) {
+            throw new MailException(
+                    MailError.AUTHENTICATION_FAILED, "The one-time code was used before");
+        }
+    }
+}

@@ -1,0 +1,143 @@
+package io.culver.accounts.directory;
+
+import static java.util.Comparator.comparing;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Deletes accounts, and restores them within their retention. */
+public final class AccountDeletion {
+    private final AccountStore store;
+    private final AccountDirectory directory;
+    private final AccountNames names;
+    private final DeletedNames deletedNames;
+    private final Groups groups;
+    private final MailLifecycle mail;
+    private final AccessChange.Listener listener;
+    private final Clock clock;
+
+    public AccountDeletion(
+            AccountStore store, MailLifecycle mail, AccessChange.Listener listener, Clock clock) {
+        this.store = store;
+        this.directory = store.directory();
+        this.names = new AccountNames(directory);
+        this.deletedNames = new DeletedNames(store);
+        this.groups = new Groups(store);
+        this.mail = mail;
+        this.listener = listener;
+        this.clock = clock;
+    }
+
+    /**
+     * Closes an account and removes its names. Its mail is kept for the retention period, but
+     * without a search index. After a failure the account may be unusable already; then the call
+     * can be repeated. Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias.
+     */
+    public void delete(LoginName login) {
+        var _ = delete(login, clock.instant());
+    }
+
+    /**
+     * Deletes an account for good, with its mail and credentials. The rest, such as the names of
+     * its mailboxes, follows in the next round that sweeps accounts an hour later or more; that
+     * also completes an interrupted call. Fails as {@link #delete(LoginName)}.
+     */
+    public void deleteNow(LoginName login) {
+        AccountId account = delete(login, mail.removedSoon(names.entry(login).account()));
+        mail.deleteContents(account);
+        store.credentials().deleteAll(account);
+        store.logins().delete(account);
+    }
+
+    private AccountId delete(LoginName login, Instant time) {
+        DirectoryEntry entry = names.entry(login);
+        // If two accounts had the two spellings, a repeated command must not delete the second.
+        boolean isOtherSpelling =
+                login.spellings().indexOf(entry.login()) > 0 && !deletedNames.contains(login);
+        if (!entry.login().equals(login) && !isOtherSpelling) {
+            throw new MailException(
+                    MailError.INVALID, "This is another name of the account " + entry.login());
+        }
+        AccountId account = entry.account();
+        List<AccountId> users = mail.shares(account).users();
+        deletedNames.add(entry);
+        mail.close(account);
+        listener.changed(account, AccessChange.DELETED);
+        if (!directory.delete(login, time)) {
+            throw AccountNames.unknown();
+        }
+        mail.deleteIndex(account);
+        users.forEach(it -> store.sharing().delete(it, account));
+        return account;
+    }
+
+    /**
+     * Restores the account that was last deleted under this name, with its password, all its mail,
+     * and those aliases that no other account has. Can be repeated after a failure. Fails with
+     * {@code NO_SUCH_ACCOUNT} if there is none within the retention period; {@code ALREADY_EXISTS}
+     * if another account has the name.
+     */
+    public void undelete(LoginName login) {
+        DirectoryEntry entry = lastDeleted(login).orElseThrow(AccountNames::unknown);
+        boolean isBack =
+                directory.add(entry)
+                        || directory.add(entry.with(entry.login(), freeAliases(entry)))
+                        || names.isOf(entry.login(), entry.account());
+        if (!isBack) {
+            throw AccountNames.taken();
+        }
+        mail.open(entry.account());
+        mail.shares(entry.account()).recordIn(store.sharing(), entry.account(), entry.login());
+        directory.forgetDeletion(entry.account());
+    }
+
+    private Set<LoginName> freeAliases(DirectoryEntry entry) {
+        return entry.aliases().stream()
+                .filter(alias -> directory.find(alias).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private Optional<DirectoryEntry> lastDeleted(LoginName login) {
+        List<LoginName> spellings = login.spellings();
+        List<Deletion> deletions = new ArrayList<>();
+        directory.forEachDeletion(it -> {
+            if (spellings.contains(it.entry().login()) && isRestorable(it)) {
+                deletions.add(it);
+            }
+        });
+        return deletions.stream()
+                .max(
+                        comparing((Deletion it) -> it.entry().login().equals(login))
+                                .thenComparing(Deletion::time))
+                .map(Deletion::entry);
+    }
+
+    private boolean isRestorable(Deletion deletion) {
+        return mail.isWithinRetention(deletion.entry().account(), deletion.time());
+    }
+
+    /**
+     * Deletes all that is left of an account whose mail is removed. The record of its deletion goes
+     * last, so that an interrupted call is repeated.
+     */
+    public void forget(AccountId account) {
+        store.credentials().deleteAll(account);
+        store.logins().delete(account);
+        store.sharing().deleteAll(account);
+        groups.removeFromAll(account);
+        directory.forgetDeletion(account);
+    }
+}

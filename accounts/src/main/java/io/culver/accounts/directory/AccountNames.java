@@ -1,0 +1,121 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * The names of accounts: one login name each, and aliases, with which users can log in, too.
+ * Methods take any name of an account. All fail with {@code NO_SUCH_ACCOUNT} if no account has it.
+ */
+public final class AccountNames {
+    private final AccountDirectory directory;
+
+    AccountNames(AccountDirectory directory) {
+        this.directory = directory;
+    }
+
+    public DirectoryEntry entry(LoginName name) {
+        return directory.find(name).orElseThrow(AccountNames::unknown);
+    }
+
+    /** Whether this account has the name. */
+    boolean isOf(LoginName name, AccountId account) {
+        return directory.find(name).filter(it -> it.account().equals(account)).isPresent();
+    }
+
+    /**
+     * Gives an account another login name; everything else stays. Fails with {@code ALREADY_EXISTS}
+     * if another account has the name; {@code LIMIT} if the old name would be one alias too many.
+     *
+     * @param keepsOld whether the old name becomes an alias
+     */
+    public void rename(LoginName login, LoginName next, boolean keepsOld) {
+        NewNames.checkLogin(next);
+        var _ =
+                change(
+                        login,
+                        entry -> {
+                            Set<LoginName> aliases = new HashSet<>(entry.aliases());
+                            if (keepsOld) {
+                                aliases.add(entry.login());
+                            }
+                            aliases.remove(next);
+                            checkAliases(aliases);
+                            return entry.with(next, aliases);
+                        });
+    }
+
+    /**
+     * Adds an alias. Succeeds if the account has the name already. Fails with {@code
+     * ALREADY_EXISTS} if another account has the name; {@code LIMIT} if the account has too many
+     * aliases.
+     */
+    public void addAlias(LoginName login, LoginName alias) {
+        NewNames.checkVisible(alias);
+        var _ =
+                change(
+                        login,
+                        entry -> {
+                            Set<LoginName> names = new HashSet<>(entry.names());
+                            names.add(alias);
+                            names.remove(entry.login());
+                            checkAliases(names);
+                            return entry.with(entry.login(), names);
+                        });
+    }
+
+    /** Removes an alias. Fails with {@code INVALID} if the account does not have it. */
+    public void removeAlias(LoginName login, LoginName alias) {
+        var _ =
+                change(
+                        login,
+                        entry -> {
+                            Set<LoginName> aliases = new HashSet<>(entry.aliases());
+                            if (!aliases.removeAll(alias.spellings())) {
+                                throw new MailException(
+                                        MailError.INVALID,
+                                        entry.login() + " does not have this alias");
+                            }
+                            return entry.with(entry.login(), aliases);
+                        });
+    }
+
+    /** Repeats the change if the entry is changed meanwhile, such as by a login. */
+    AccountId change(LoginName login, UnaryOperator<DirectoryEntry> change) {
+        for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
+            DirectoryEntry entry = entry(login);
+            switch (directory.replace(entry, change.apply(entry))) {
+                case DONE -> {
+                    return entry.account();
+                }
+                case CHANGED -> {}
+                case TAKEN -> throw taken();
+            }
+        }
+        throw AccountLimit.LOST_RACES.refusal();
+    }
+
+    /** Fails with {@code LIMIT} if these are too many aliases for an account. */
+    static void checkAliases(Set<LoginName> aliases) {
+        if (aliases.size() > AccountLimits.ALIASES) {
+            throw AccountLimit.ALIASES.refusal();
+        }
+    }
+
+    static MailException unknown() {
+        return new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+    }
+
+    static MailException taken() {
+        return new MailException(MailError.ALREADY_EXISTS, "The login name is taken");
+    }
+}

@@ -1,0 +1,260 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.password.HashSchemes;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.password.Passwords.Urgency;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.StoredLogins;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.NewAccount;
+import io.culver.model.NewAccount.Credential;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.model.Secret;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+/** Creates, finds and changes accounts. */
+public final class Accounts {
+    private final AccountStore store;
+    private final AccountDirectory directory;
+    private final AccountNames names;
+    private final AccountDeletion deletion;
+    private final Groups groups;
+    private final MailLifecycle mail;
+    private final Passwords passwords;
+    private final RandomGenerator random;
+    private final List<AccessChange.Listener> listeners = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
+            new CopyOnWriteArrayList<>();
+
+    public Accounts(
+            AccountStore store,
+            MailLifecycle mail,
+            Passwords passwords,
+            Clock clock,
+            RandomGenerator random) {
+        this.store = store;
+        this.directory = store.directory();
+        this.names = new AccountNames(directory);
+        this.groups = new Groups(store);
+        this.deletion = new AccountDeletion(store, mail, this::announce, clock);
+        this.mail = mail;
+        this.passwords = passwords;
+        this.random = random;
+    }
+
+    /** Deletes and restores these accounts. */
+    public AccountDeletion deletion() {
+        return deletion;
+    }
+
+    /** The names of these accounts. */
+    public AccountNames names() {
+        return names;
+    }
+
+    /** The groups that users are in. */
+    public Groups groups() {
+        return groups;
+    }
+
+    /** Notifies a listener of changes that this node makes from now on. */
+    public void onAccessChange(AccessChange.Listener listener) {
+        listeners.add(listener);
+    }
+
+    /** Passes on new passwords that this node sets from now on, each with its account. */
+    public void onNewPassword(BiConsumer<DirectoryEntry, Secret> listener) {
+        passwordListeners.add(listener);
+    }
+
+    private void announce(DirectoryEntry entry, Credential credential) {
+        if (credential instanceof Credential.Password(var password)) {
+            passwordListeners.forEach(it -> it.accept(entry, password));
+        }
+    }
+
+    private void announce(AccountId account, AccessChange change) {
+        listeners.forEach(it -> it.changed(account, change));
+    }
+
+    /**
+     * Creates an account with an INBOX and the usual mailboxes. The login name is added last, so
+     * that every account that can be opened is complete. Fails with {@code ALREADY_EXISTS}; {@code
+     * INVALID} for a password that is empty or too long, or a name that {@link NewNames} refuses.
+     */
+    public AccountId add(LoginName login, Secret password) {
+        if (directory.find(login).isPresent()) {
+            throw AccountNames.taken();
+        }
+        NewNames.checkLogin(login);
+        var entry = new DirectoryEntry(login, new AccountId(newId()), passwords.hash(password));
+        if (!create(entry, Map.of())) {
+            throw AccountNames.taken();
+        }
+        passwords.remember(entry, password);
+        announce(entry, new Credential.Password(password));
+        return entry.account();
+    }
+
+    /**
+     * Creates an account of another system, as {@link #add(LoginName, Secret)}. Returns false if
+     * the login name exists with the same password. If a hash is given and the stored one is
+     * Culver's own, they cannot be compared and count as the same. Fails with {@code
+     * ALREADY_EXISTS} if the login name has another password, or an alias is taken; {@code LIMIT}
+     * for too many aliases; {@code INVALID} for a password or hash that cannot be used.
+     */
+    public boolean add(NewAccount account) {
+        Credential credential = HashSchemes.unwrap(account.credential());
+        Optional<DirectoryEntry> known = directory.find(account.login());
+        if (known.isEmpty()) {
+            DirectoryEntry entry = newEntry(account, credential);
+            if (create(entry, account.quota())) {
+                announce(entry, credential);
+                return true;
+            }
+            known = directory.find(account.login());
+        }
+        DirectoryEntry existing = known.orElseThrow(AccountNames::taken);
+        if (!passwords.isSame(existing.hash(), credential)) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "The login name is taken, with %s password; account password --from sets it"
+                            .formatted(existing.hasPassword() ? "another" : "no"));
+        }
+        return false;
+    }
+
+    /** Returns the entry of this login name; creates an account without a password if it is new. */
+    public DirectoryEntry findOrAdd(LoginName login) {
+        Optional<DirectoryEntry> known = directory.find(login);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        NewNames.checkLogin(login);
+        var entry = new DirectoryEntry(login, new AccountId(newId()), PasswordHash.NONE);
+        return create(entry, Map.of())
+                ? entry
+                : directory.find(login).orElseThrow(AccountLimit.LOST_RACES::refusal);
+    }
+
+    private DirectoryEntry newEntry(NewAccount account, Credential credential) {
+        NewNames.checkLogin(account.login());
+        account.aliases().forEach(NewNames::checkVisible);
+        AccountNames.checkAliases(account.aliases());
+        for (LoginName alias : account.aliases()) {
+            if (directory.find(alias).isPresent()) {
+                throw new MailException(
+                        MailError.ALREADY_EXISTS, "Another account has the name " + alias);
+            }
+        }
+        PasswordHash hash = passwords.hash(credential, Urgency.BULK);
+        Set<LoginName> aliases = new HashSet<>(account.aliases());
+        aliases.remove(account.login());
+        return new DirectoryEntry(account.login(), new AccountId(newId()), hash, aliases, false);
+    }
+
+    /**
+     * Returns false, and deletes the new account's data, if one of its names was taken meanwhile.
+     */
+    private boolean create(DirectoryEntry entry, Map<QuotaResource, QuotaSetting> quota) {
+        AccountId account = entry.account();
+        mail.create(account, quota);
+        // After a retry, the store may find the entry that this call has added.
+        if (directory.add(entry) || names.isOf(entry.login(), account)) {
+            return true;
+        }
+        mail.discard(account);
+        return false;
+    }
+
+    private UUID newId() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+
+    /**
+     * Changes the password, for the next login on every node. Fails with {@code NO_SUCH_ACCOUNT};
+     * {@code INVALID}.
+     */
+    public void setPassword(LoginName login, Secret password) {
+        setPassword(login, new Credential.Password(password));
+    }
+
+    /** As {@link #setPassword(LoginName, Secret)}, also by the hash of another system. */
+    public void setPassword(LoginName login, Credential given) {
+        Credential credential = HashSchemes.unwrap(given);
+        PasswordHash hash = passwords.hash(credential, Urgency.SINGLE);
+        announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);
+        directory.find(login).ifPresent(entry -> announce(entry, credential));
+    }
+
+    /**
+     * Renames an account as {@link AccountNames#rename} does. Users find what it shares with them
+     * below its new name.
+     */
+    public void rename(LoginName login, LoginName next, boolean keepsOld) {
+        AccountId account = find(login);
+        MailLifecycle.Shares shares = mail.shares(account);
+        names.rename(login, next, keepsOld);
+        shares.recordIn(store.sharing(), account, next);
+        groups.rename(account, next);
+    }
+
+    /**
+     * Refuses all logins to an account from now on, or accepts them again. Its mail is kept. Fails
+     * with {@code NO_SUCH_ACCOUNT}.
+     */
+    public void setDisabled(LoginName login, boolean isDisabled) {
+        AccountId account = names.change(login, entry -> entry.withDisabled(isDisabled));
+        if (isDisabled) {
+            announce(account, AccessChange.DISABLED);
+        }
+    }
+
+    /** The account with this login name or alias. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public AccountId find(LoginName name) {
+        return names.entry(name).account();
+    }
+
+    /** The time of the last recorded login. Repeated logins are recorded about an hour later. */
+    public Optional<Instant> lastLogin(AccountId account) {
+        return store.logins().find(account).flatMap(StoredLogins::last);
+    }
+
+    /** The times of the last logins of those of some accounts that had one. */
+    public Map<AccountId, Instant> lastLogins(List<AccountId> accounts) {
+        return store.logins().lastOf(accounts);
+    }
+
+    /** Those of the accounts that exist. Fails with {@code INVALID} for too many. */
+    public List<AccountId> existing(List<AccountId> accounts) {
+        if (accounts.size() > AccountLimits.ACCOUNT_IDS_PER_RESPONSE) {
+            throw new MailException(MailError.INVALID, "Too many accounts in one request");
+        }
+        return mail.existing(accounts);
+    }
+
+    /** Visits all accounts, in no particular order and without loading them all at once. */
+    public void forEach(Consumer<DirectoryEntry> visitor) {
+        directory.forEach(visitor);
+    }
+}

@@ -1,0 +1,64 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/**
+ * The names that deleted accounts had, so that mail does not create them again. Of each name, a
+ * digest is kept for ever: the record of a deletion ends with the account's retention.
+ */
+final class DeletedNames {
+    private static final SharingRecords.Owner MARK =
+            new SharingRecords.Owner(SharingRecords.NOBODY, new LoginName("deleted"));
+
+    private final SharingRecords records;
+    private final AccountDirectory directory;
+
+    DeletedNames(AccountStore store) {
+        records = store.sharing();
+        directory = store.directory();
+    }
+
+    private static AccountId id(LoginName name) {
+        return SharingRecords.derived("deleted", name.value());
+    }
+
+    /** Records all names of an account. To be called before it is deleted. */
+    void add(DirectoryEntry entry) {
+        entry.names().forEach(name -> records.put(id(name), MARK));
+    }
+
+    /** Whether this version has deleted an account with this name, as it is written. */
+    boolean contains(LoginName name) {
+        return isRecorded(List.of(name));
+    }
+
+    private boolean isRecorded(List<LoginName> names) {
+        return !records.owners(names.stream().map(DeletedNames::id).toList(), 1).isEmpty();
+    }
+
+    /**
+     * Whether a deleted account had one of these names. One read if it had. Otherwise the deletions
+     * within their retention are scanned, as versions up to 6afb5745 recorded no names.
+     */
+    boolean containsAny(List<LoginName> names) {
+        if (isRecorded(names)) {
+            return true;
+        }
+        List<DirectoryEntry> found = new ArrayList<>();
+        directory.forEachDeletion(it -> {
+            if (!Collections.disjoint(it.entry().names(), names)) {
+                found.add(it.entry());
+            }
+        });
+        found.forEach(this::add);
+        return !found.isEmpty();
+    }
+}

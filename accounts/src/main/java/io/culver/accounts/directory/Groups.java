@@ -1,0 +1,233 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.model.Actor;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Which users are in which groups. The records are among those of shared mailboxes, so that one
+ * read finds both. A user's own record decides; those by group are for lists. Both spellings of a
+ * name with a domain are one group.
+ */
+public final class Groups {
+    private static final Logger log = LoggerFactory.getLogger(Groups.class);
+
+    /** Has a record of each group that ever had users. */
+    private static final AccountId ALL = new AccountId(new UUID(0, 2));
+
+    /** Groups, or users of a group, in one list. */
+    private static final int LISTED = 10_000;
+
+    private final AccountNames names;
+    private final SharingRecords records;
+
+    public Groups(AccountStore store) {
+        this.names = new AccountNames(store.directory());
+        this.records = store.sharing();
+    }
+
+    private static AccountId groupsOf(AccountId user) {
+        return SharingRecords.derived("groups", user.toString());
+    }
+
+    private static AccountId usersOf(GroupName group) {
+        return SharingRecords.derived("users", group.value());
+    }
+
+    private static SharingRecords.Owner record(GroupName group) {
+        return new SharingRecords.Owner(SharingRecords.group(group), group.identifier());
+    }
+
+    /** The group of a record; empty if it is that of an account, whatever its login name is. */
+    private static Optional<GroupName> group(SharingRecords.Owner record) {
+        return GroupName.of(record.login()).filter(it -> record(it).equals(record));
+    }
+
+    /** The user with their groups. Includes every change that was acknowledged before the call. */
+    public Actor withGroups(Actor actor) {
+        return switch (actor) {
+            case Actor.Owner owner -> owner;
+            case Actor.Guest(var user, _) -> new Actor.Guest(user, of(user));
+        };
+    }
+
+    /** The groups of a user in all spellings, by one read. */
+    public Set<GroupName> of(AccountId user) {
+        return sharing(user, List.of()).groups();
+    }
+
+    /** The groups of a user as they are recorded. */
+    private Set<GroupName> recorded(AccountId user) {
+        return records.owners(List.of(groupsOf(user)), AccountLimits.SHARING_ACCOUNTS).stream()
+                .flatMap(it -> group(it).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * What one read finds.
+     *
+     * @param groups of the user, in all spellings
+     * @param owners that share mailboxes
+     */
+    public record Sharing(Set<GroupName> groups, List<SharingRecords.Owner> owners) {
+        public Sharing {
+            groups = Set.copyOf(groups);
+            owners = List.copyOf(owners);
+        }
+    }
+
+    /**
+     * The groups of a user, and the accounts that share mailboxes with others, by one read.
+     *
+     * @param others ids as of {@link SharingRecords#user}
+     */
+    public Sharing sharing(AccountId user, List<AccountId> others) {
+        List<AccountId> ids = new ArrayList<>(others);
+        ids.add(groupsOf(user));
+        List<SharingRecords.Owner> found = records.owners(ids, AccountLimits.SHARING_ACCOUNTS);
+        return new Sharing(
+                found.stream()
+                        .flatMap(it -> group(it).stream())
+                        .flatMap(it -> it.spellings().stream())
+                        .collect(Collectors.toSet()),
+                found.stream().filter(it -> group(it).isEmpty()).toList());
+    }
+
+    /**
+     * Groups as another system names them, without those that cannot be identifiers, such as names
+     * with spaces.
+     */
+    public static Set<GroupName> valid(Stream<String> names) {
+        Set<GroupName> valid = new HashSet<>();
+        names.forEach(name -> {
+            try {
+                valid.add(new GroupName(name));
+            } catch (IllegalArgumentException _) {
+                // no mailbox can be shared with this group
+            }
+        });
+        return valid;
+    }
+
+    /**
+     * Adds a user. Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}; {@code INVALID} for the
+     * name of a new group.
+     */
+    public void add(GroupName group, LoginName user) {
+        if (group.spellings().stream().noneMatch(this::hasUsers)) {
+            NewNames.checkVisible(group.identifier());
+        }
+        DirectoryEntry entry = names.entry(user);
+        Set<GroupName> groups = recorded(entry.account());
+        GroupName known =
+                group.spellings().stream().filter(groups::contains).findFirst().orElse(group);
+        if (!groups.contains(known) && groups.size() >= AccountLimits.GROUPS_OF_USER) {
+            throw AccountLimit.GROUPS.refusal();
+        }
+        add(known, entry);
+    }
+
+    private void add(GroupName group, DirectoryEntry user) {
+        records.put(ALL, record(group));
+        records.put(usersOf(group), new SharingRecords.Owner(user.account(), user.login()));
+        records.put(groupsOf(user.account()), record(group));
+    }
+
+    /** Makes these the only groups of a user; beyond the limit, the last ones are left out. */
+    public void replace(DirectoryEntry user, Set<GroupName> groups) {
+        Set<GroupName> next =
+                groups.stream()
+                        .sorted(Comparator.comparing(GroupName::value))
+                        .limit(AccountLimits.GROUPS_OF_USER)
+                        .collect(Collectors.toSet());
+        if (next.size() < groups.size()) {
+            log.atWarn()
+                    .addKeyValue("user", user.login())
+                    .addKeyValue("groups", groups.size())
+                    .log("User is in too many groups; the last ones give no rights");
+        }
+        Set<GroupName> present = recorded(user.account());
+        present.stream().filter(it -> !next.contains(it)).forEach(it -> remove(it, user.account()));
+        next.stream().filter(it -> !present.contains(it)).forEach(it -> add(it, user));
+    }
+
+    /** Removes a user, if they are in the group. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public void remove(GroupName group, LoginName user) {
+        AccountId account = names.entry(user).account();
+        group.spellings().forEach(it -> remove(it, account));
+    }
+
+    private void remove(GroupName group, AccountId user) {
+        records.delete(groupsOf(user), SharingRecords.group(group));
+        records.delete(usersOf(group), user);
+    }
+
+    /** Shows a user by another name from now on. */
+    void rename(AccountId user, LoginName next) {
+        var renamed = new SharingRecords.Owner(user, next);
+        recorded(user).forEach(group -> records.put(usersOf(group), renamed));
+    }
+
+    /** Removes a user from all groups. */
+    public void removeFromAll(AccountId user) {
+        recorded(user).forEach(group -> remove(group, user));
+    }
+
+    /** The groups that have users, sorted, each in one spelling. */
+    public List<GroupName> list() {
+        List<GroupName> all =
+                records.owners(List.of(ALL), LISTED).stream()
+                        .flatMap(it -> group(it).stream())
+                        .toList();
+        Set<LoginName> listed = new HashSet<>();
+        return sorted(
+                all.stream()
+                        .filter(this::hasUsers)
+                        .filter(it -> listed.add(it.identifier().unicode())),
+                GroupName::value);
+    }
+
+    /** The login names of the users in a group, sorted. */
+    public List<LoginName> users(GroupName group) {
+        return sorted(accounts(group).values().stream(), LoginName::value);
+    }
+
+    /** The accounts of the users in a group, with their login names. */
+    public Map<AccountId, LoginName> accounts(GroupName group) {
+        return records
+                .owners(group.spellings().stream().map(Groups::usersOf).toList(), LISTED)
+                .stream()
+                .collect(
+                        Collectors.toMap(
+                                SharingRecords.Owner::account,
+                                SharingRecords.Owner::login,
+                                (first, _) -> first));
+    }
+
+    private boolean hasUsers(GroupName group) {
+        return !records.owners(List.of(usersOf(group)), 1).isEmpty();
+    }
+
+    private static <T> List<T> sorted(Stream<T> all, Function<T, String> name) {
+        return all.sorted(Comparator.comparing(name)).toList();
+    }
+}

@@ -1,0 +1,64 @@
+package io.culver.accounts.directory;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The rules for names that are given from now on. {@link LoginName} accepts more, as existing
+ * accounts may have such names. All methods fail with {@code INVALID}.
+ */
+public final class NewNames {
+    /**
+     * Format characters such as direction marks, Unicode's other default ignorable code points, the
+     * empty Braille pattern, and the sign for what could not be decoded. RFC 8264 §9.13
+     */
+    private static final Pattern INVISIBLE =
+            Pattern.compile(
+                    "[\\p{Cf}\\u034F\\u115F\\u1160\\u17B4\\u17B5\\u180B-\\u180F\\u2800"
+                            + "\\uFE00-\\uFE0F\\uFFFD\\x{E0100}-\\x{E01EF}]");
+
+    /** Joiners that shape Arabic letters, or follow a mark of an Indic script. RFC 5892 §A.1 */
+    private static final Pattern JOINER =
+            Pattern.compile(
+                    "\\p{IsArabic}\\u200C(?=\\p{IsArabic})|[\\p{Mn}&&[\\u0900-\\u0DFF]][\\u200C\\u200D]");
+
+    private NewNames() {}
+
+    /** Checks a login name, below which other users find the account's shared mailboxes. */
+    static void checkLogin(LoginName login) {
+        checkVisible(login);
+        if (!canShare(login)) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "A login name is part of mailbox names: it and its parts between slashes cannot"
+                            + " be empty, . or .., or have more than %d octets"
+                                    .formatted(MailboxName.MAX_LEVEL_OCTETS));
+        }
+    }
+
+    /** Whether there can be mailbox names with this login name in them. */
+    public static boolean canShare(LoginName login) {
+        try {
+            var _ = new MailboxName(login.value());
+            return true;
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
+    }
+
+    /** Checks any name, so that two names that differ do not look the same. */
+    static void checkVisible(LoginName name) {
+        Matcher invisible =
+                INVISIBLE.matcher(JOINER.matcher(name.unicode().value()).replaceAll(""));
+        if (invisible.find()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "The name has the invisible or unreadable character U+%04X"
+                            .formatted(invisible.group().codePointAt(0)));
+        }
+    }
+}

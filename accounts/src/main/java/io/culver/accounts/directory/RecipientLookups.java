@@ -1,0 +1,90 @@
+package io.culver.accounts.directory;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * Bounds what recipients without an account cost a directory: anybody can send mail, and logins
+ * need the directory, too. No result is cached, so that no new user's mail is returned.
+ * Thread-safe.
+ */
+final class RecipientLookups {
+    /** A quarter of the connections that search for users. */
+    static final int AT_ONCE = 4;
+
+    /** Lookups that may find nobody before their rate is limited. */
+    static final int MISSES = 100;
+
+    /** The time after which one more lookup may find nobody. */
+    static final Duration MISS = Duration.ofMillis(50);
+
+    /** How long a lookup waits for its turn. */
+    private static final Duration PATIENCE = Duration.ofSeconds(3);
+
+    private final Clock clock;
+    private final Semaphore turns = new Semaphore(AT_ONCE, true);
+
+    /** When all misses so far have expired, in milliseconds. */
+    private final AtomicLong missesEnd = new AtomicLong();
+
+    private volatile boolean hasFailed;
+
+    RecipientLookups(Clock clock) {
+        this.clock = clock;
+    }
+
+    /** Runs a lookup. Fails with {@code UNAVAILABLE} if there are too many. */
+    Optional<Recipient> run(Supplier<Optional<Recipient>> lookup) {
+        awaitTurn();
+        try {
+            if (hasTooManyMisses()) {
+                throw new MailException(MailError.UNAVAILABLE, "Too many unknown recipients");
+            }
+            return counting(lookup);
+        } finally {
+            turns.release();
+        }
+    }
+
+    /** After a failure, nobody waits: a directory that hangs must not hold up other mail. */
+    private void awaitTurn() {
+        try {
+            if (turns.tryAcquire(hasFailed ? 0 : PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        throw new MailException(MailError.UNAVAILABLE, "The directory of users is busy");
+    }
+
+    private boolean hasTooManyMisses() {
+        long now = clock.millis();
+        long most = MISSES * MISS.toMillis();
+        // The clock may have been set back.
+        return missesEnd.updateAndGet(end -> Math.min(end, now + 2 * most)) - now >= most;
+    }
+
+    private Optional<Recipient> counting(Supplier<Optional<Recipient>> lookup) {
+        Optional<Recipient> found = Optional.empty();
+        boolean isAnswered = false;
+        try {
+            found = lookup.get();
+            isAnswered = true;
+            return found;
+        } finally {
+            hasFailed = !isAnswered;
+            if (found.isEmpty()) {
+                long now = clock.millis();
+                missesEnd.updateAndGet(end -> Math.max(end, now) + MISS.toMillis());
+            }
+        }
+    }
+}

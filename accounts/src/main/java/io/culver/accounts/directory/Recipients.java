@@ -1,0 +1,100 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the account that gets the mail for an address. A user whom another system knows gets an
+ * account with their first mail, unless an operator has deleted it.
+ */
+public final class Recipients {
+    private static final Logger log = LoggerFactory.getLogger(Recipients.class);
+
+    private final AccountDirectory directory;
+    private final DeletedNames deleted;
+    private final Accounts accounts;
+    private final NameForms forms;
+    private final IdentitySources sources;
+    private final RecipientLookups lookups;
+
+    public Recipients(
+            AccountStore store,
+            Accounts accounts,
+            NameForms forms,
+            IdentitySources sources,
+            Clock clock) {
+        this.directory = store.directory();
+        this.deleted = new DeletedNames(store);
+        this.accounts = accounts;
+        this.forms = forms;
+        this.sources = sources;
+        this.lookups = new RecipientLookups(clock);
+    }
+
+    /**
+     * Empty only if it is certain that nobody has the address. Fails with {@code LIMIT} if no
+     * account has it and the other system cannot be asked now; names of accounts are still found
+     * then.
+     */
+    public Optional<Recipient> find(LoginName address) {
+        return find(address, directory::findQuickly)
+                .or(() -> sources.users().flatMap(users -> lookUp(address, users)));
+    }
+
+    /**
+     * The account with this name, or else the one with the name before the detail, as in {@code
+     * alice+lists@example.org}. RFC 5233 §1
+     */
+    private static Optional<Recipient> find(
+            LoginName address, Function<LoginName, Optional<DirectoryEntry>> entries) {
+        Optional<DirectoryEntry> whole = entries.apply(address);
+        String text = address.value();
+        int domain = text.lastIndexOf('@');
+        int end = domain < 0 ? text.length() : domain;
+        int plus = text.indexOf('+');
+        if (whole.isPresent() || plus <= 0 || plus >= end) {
+            return whole.map(entry -> new Recipient(entry.account(), ""));
+        }
+        return entries.apply(new LoginName(text.substring(0, plus) + text.substring(end)))
+                .map(entry -> new Recipient(entry.account(), text.substring(plus + 1, end)));
+    }
+
+    private Optional<Recipient> lookUp(LoginName address, IdentitySources.Users users) {
+        try {
+            return lookups.run(
+                    () -> find(address, name -> users.find(name).flatMap(this::account)));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.UNAVAILABLE) {
+                log.atWarn()
+                        .addKeyValue("recipient", address)
+                        .addKeyValue("reason", failure.getMessage())
+                        .log(
+                                "No account can be made for a user of the directory; their mail waits");
+            }
+            throw new MailException(MailError.LIMIT, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    private Optional<DirectoryEntry> account(LoginName login) {
+        Optional<DirectoryEntry> known = directory.findQuickly(login);
+        if (known.isPresent() || deleted.containsAny(forms.of(login))) {
+            return known;
+        }
+        DirectoryEntry entry = accounts.findOrAdd(login);
+        log.atInfo()
+                .addKeyValue("user", login)
+                .addKeyValue("account", entry.account())
+                .log("Account added for its first mail");
+        return Optional.of(entry);
+    }
+}

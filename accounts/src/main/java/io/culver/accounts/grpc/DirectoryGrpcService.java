@@ -1,0 +1,182 @@
+package io.culver.accounts.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.Recipient;
+import io.culver.accounts.directory.Recipients;
+import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.session.Grants;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.login.Identity;
+import io.culver.proto.IdCodec;
+import io.culver.proto.LoginCodec;
+import io.culver.proto.NameCodec;
+import io.culver.proto.OctetsCodec;
+import io.culver.proto.log.LogFacts;
+import io.culver.proto.mailbox.v1.AccountIdsRequest;
+import io.culver.proto.mailbox.v1.AccountIdsResponse;
+import io.culver.proto.mailbox.v1.AuthenticateRequest;
+import io.culver.proto.mailbox.v1.AuthenticateResponse;
+import io.culver.proto.mailbox.v1.BeginScramRequest;
+import io.culver.proto.mailbox.v1.BeginScramResponse;
+import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.FindRecipientRequest;
+import io.culver.proto.mailbox.v1.FindRecipientResponse;
+import io.culver.proto.mailbox.v1.Grant;
+import io.culver.proto.mailbox.v1.RenewRequest;
+import io.culver.proto.mailbox.v1.RenewResponse;
+import io.culver.proto.server.CallingFrontEnd;
+import io.culver.proto.server.Streams;
+import io.culver.proto.server.Unary;
+import io.grpc.stub.StreamObserver;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** The gRPC service {@code culver.mailbox.v1.Directory}. */
+public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase {
+    private final Authenticator authenticator;
+    private final Passwords passwords;
+    private final LoginHistory logins;
+    private final Grants grants;
+    private final Clock clock;
+    private final Accounts accounts;
+    private final Recipients recipients;
+    private final Streams streaming;
+
+    public DirectoryGrpcService(
+            Authenticator authenticator,
+            Passwords passwords,
+            LoginHistory logins,
+            Grants grants,
+            Clock clock,
+            Accounts accounts,
+            Recipients recipients,
+            Streams streaming) {
+        this.authenticator = authenticator;
+        this.passwords = passwords;
+        this.logins = logins;
+        this.grants = grants;
+        this.clock = clock;
+        this.accounts = accounts;
+        this.recipients = recipients;
+        this.streaming = streaming;
+    }
+
+    @Override
+    public void authenticate(
+            AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
+        Instant began = clock.instant(); // a change of the password after this ends the session
+        List<Octets> verified = new ArrayList<>(1);
+        Identity identity =
+                logins.record(
+                        LoginCodec.decode(request),
+                        it -> authenticator.authenticate(it, verified::add));
+        String session = LogFacts.current().values().getOrDefault(LogFacts.SESSION, "");
+        Octets token =
+                grants.issue(
+                        identity,
+                        identity.isReadOnly() ? Set.of(Right.READ) : Set.of(Right.values()),
+                        began,
+                        session,
+                        CallingFrontEnd.current().certified());
+        Grant grant = encode(token, Grants.VALIDITY, verified.stream().findFirst());
+        Unary.answer(response, LoginCodec.encode(identity).toBuilder().setGrant(grant).build());
+    }
+
+    @Override
+    public void renew(RenewRequest request, StreamObserver<RenewResponse> response) {
+        if (request.getTokensCount() > AccountLimits.RENEWED_GRANTS) {
+            throw new MailException(MailError.INVALID, "Too many grants");
+        }
+        String frontEnd = CallingFrontEnd.current().certified();
+        List<Octets> tokens = request.getTokensList().stream().map(OctetsCodec::decode).toList();
+        var renewed = RenewResponse.newBuilder();
+        for (Optional<Grants.Renewed> next : grants.renew(tokens, frontEnd)) {
+            int index = renewed.getGrantsCount();
+            ByteString reminder =
+                    index < request.getRemindersCount()
+                            ? request.getReminders(index)
+                            : ByteString.EMPTY;
+            renewed.addGrants(
+                    next.map(it -> renew(it, reminder)).orElse(Grant.getDefaultInstance()));
+        }
+        Unary.answer(response, renewed.build());
+    }
+
+    private Grant renew(Grants.Renewed next, ByteString reminder) {
+        Optional<Octets> verified = grants.reminders().open(OctetsCodec.decode(reminder));
+        verified.ifPresent(passwords::remember);
+        Duration validity = next.due().isNegative() ? Duration.ZERO : next.due().multipliedBy(3);
+        return encode(next.token(), validity, verified);
+    }
+
+    private Grant encode(Octets token, Duration validity, Optional<Octets> verified) {
+        var grant =
+                Grant.newBuilder()
+                        .setToken(OctetsCodec.encode(token))
+                        .setSeconds((int) Math.ceilDiv(validity.toMillis(), 1000));
+        verified.map(grants.reminders()::seal)
+                .map(OctetsCodec::encode)
+                .ifPresent(grant::setReminder);
+        return grant.build();
+    }
+
+    @Override
+    public void beginScram(BeginScramRequest request, StreamObserver<BeginScramResponse> response) {
+        Unary.answer(
+                response, LoginCodec.encode(authenticator.beginScram(LoginCodec.decode(request))));
+    }
+
+    @Override
+    public void findRecipient(
+            FindRecipientRequest request, StreamObserver<FindRecipientResponse> response) {
+        Recipient recipient =
+                recipients
+                        .find(NameCodec.loginName(request.getAddress()))
+                        .orElseThrow(() ->
+                                new MailException(MailError.NO_SUCH_ACCOUNT, "No such recipient"));
+        Unary.answer(
+                response,
+                FindRecipientResponse.newBuilder()
+                        .setAccountId(IdCodec.encode(recipient.account()))
+                        .setDetail(recipient.detail())
+                        .build());
+    }
+
+    @Override
+    public void accountIds(
+            AccountIdsRequest request, StreamObserver<AccountIdsResponse> responses) {
+        if (request.getAmongCount() == 0) {
+            streaming.answer(responses, this::sendAll);
+            return;
+        }
+        var found = AccountIdsResponse.newBuilder().setOnlyRequested(true);
+        accounts.existing(request.getAmongList().stream().map(IdCodec::accountId).toList())
+                .forEach(it -> found.addAccountIds(IdCodec.encode(it)));
+        Unary.answer(responses, found.build());
+    }
+
+    private void sendAll(Consumer<AccountIdsResponse> out) {
+        var batch = AccountIdsResponse.newBuilder();
+        accounts.forEach(entry -> {
+            if (batch.getAccountIdsCount() == AccountLimits.ACCOUNT_IDS_PER_RESPONSE) {
+                out.accept(batch.build());
+                batch.clear();
+            }
+            batch.addAccountIds(IdCodec.encode(entry.account()));
+        });
+        out.accept(batch.build());
+    }
+}

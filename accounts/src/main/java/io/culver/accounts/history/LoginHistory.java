@@ -1,0 +1,243 @@
+package io.culver.accounts.history;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.RemovalCause;
+import com.github.benmanes.caffeine.cache.Ticker;
+import io.culver.accounts.codec.LoginHistoryCodec;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.LoginHistories;
+import io.culver.accounts.store.StoredLogins;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.login.Credential;
+import io.culver.model.login.Identity;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
+import io.culver.model.login.PastLogins;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records logins in the history of their account. The first login of a client is written at once.
+ * Those that follow within an hour and are alike are counted in memory, and written together.
+ * Thread-safe.
+ */
+public final class LoginHistory {
+    private static final Logger log = LoggerFactory.getLogger(LoginHistory.class);
+
+    private final LoginHistories histories;
+    private final AccountDirectory directory;
+    private final Executor background;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final LoginAlarms alarms;
+    private final Cache<Kind, Repeated> recent;
+
+    /**
+     * Records in this store.
+     *
+     * @param background writes; may drop tasks
+     * @param countries finds the country of a client, to notice logins from a new country
+     */
+    public LoginHistory(
+            AccountStore store,
+            Executor background,
+            Clock clock,
+            RandomGenerator random,
+            Countries countries,
+            MeterRegistry meters) {
+        alarms = new LoginAlarms(countries, meters);
+        this.histories = store.logins();
+        this.directory = store.directory();
+        this.background = background;
+        this.clock = clock;
+        this.random = random;
+        Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        recent =
+                Caffeine.newBuilder()
+                        .maximumSize(LoginHistoryLimits.COUNTED_LOGINS)
+                        .expireAfterWrite(LoginHistoryLimits.LOGINS_COUNTED)
+                        .ticker(ticker)
+                        .executor(Runnable::run)
+                        .removalListener(this::writeRepeated)
+                        .build();
+    }
+
+    /**
+     * Logins that are alike.
+     *
+     * @param account absent if they failed
+     */
+    private record Kind(
+            Optional<AccountId> account,
+            LoginName name,
+            LoginClient client,
+            String credential,
+            String failure) {}
+
+    /** Counts the logins after the first one. */
+    private static final class Repeated {
+        private Instant first = Instant.MIN;
+        private Instant last = Instant.MIN;
+        private long count;
+
+        synchronized void add(Instant time) {
+            first = count == 0 ? time : first;
+            last = time;
+            count++;
+        }
+
+        synchronized PastLogins of(Kind kind) {
+            return new PastLogins(
+                    kind.client(), kind.credential(), kind.failure(), first, last, count);
+        }
+    }
+
+    /** Runs a login and records its result. */
+    public Identity record(LoginRequest request, Function<LoginRequest, Identity> login) {
+        try {
+            Identity identity = login.apply(request);
+            add(
+                    new Kind(
+                            Optional.of(identity.account()),
+                            identity.user(),
+                            shortened(request.client()),
+                            identity.credential(),
+                            ""));
+            return identity;
+        } catch (MailException refusal) {
+            Optional<LoginName> claimed = claimed(request);
+            if (refusal.error() == MailError.AUTHENTICATION_FAILED && claimed.isPresent()) {
+                add(
+                        new Kind(
+                                Optional.empty(),
+                                claimed.get(),
+                                shortened(request.client()),
+                                "",
+                                String.valueOf(refusal.getMessage())));
+            }
+            throw refusal;
+        }
+    }
+
+    /** Clients write a name beside a token or certificate only if they want to. */
+    private static Optional<LoginName> claimed(LoginRequest request) {
+        return switch (request.credential()) {
+            case Credential.Password(LoginName user, _) -> Optional.of(user);
+            case Credential.ScramProof proof -> Optional.of(proof.user());
+            case Credential.Token _, Credential.Certificate _ -> request.actingFor();
+        };
+    }
+
+    /** Bounds the name of the program, as clients choose it. */
+    private static LoginClient shortened(LoginClient client) {
+        String program = client.program();
+        return new LoginClient(
+                client.address(),
+                client.mechanism(),
+                client.tls(),
+                program.substring(
+                        0, Math.min(program.length(), LoginHistoryLimits.PROGRAM_LENGTH)));
+    }
+
+    private void add(Kind kind) {
+        Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        var fresh = new Repeated();
+        Repeated known = recent.get(kind, _ -> fresh);
+        if (known == fresh) {
+            var first = new Repeated();
+            first.add(now);
+            background.execute(() -> write(kind, first.of(kind)));
+        } else {
+            known.add(now);
+        }
+    }
+
+    private void writeRepeated(
+            @Nullable Kind kind, @Nullable Repeated repeated, RemovalCause cause) {
+        if (kind != null && repeated != null) {
+            PastLogins logins = repeated.of(kind);
+            if (logins.count() > 0) {
+                background.execute(() -> write(kind, logins));
+                if (cause == RemovalCause.EXPIRED) {
+                    recent.put(kind, new Repeated()); // so the next login is counted
+                }
+            }
+        }
+    }
+
+    /** Writes logins that were counted for an hour. To be called periodically. */
+    public void writeCounted() {
+        recent.cleanUp();
+    }
+
+    /** Writes all logins that are only in memory. */
+    public void flush() {
+        recent.invalidateAll();
+        recent.cleanUp();
+    }
+
+    private void write(Kind kind, PastLogins logins) {
+        try {
+            Optional<AccountId> account =
+                    kind.account()
+                            .or(() -> directory.find(kind.name()).map(DirectoryEntry::account));
+            if (account.isPresent()) {
+                write(kind.name(), account.get(), logins);
+            }
+        } catch (MailException e) {
+            log.atDebug().setCause(e).log("Login not recorded in the account's history");
+        }
+    }
+
+    private void write(LoginName user, AccountId account, PastLogins logins) {
+        for (int i = 0; i < AccountLimits.LOST_RACES; i++) {
+            Optional<StoredLogins> stored = histories.find(account);
+            List<PastLogins> before = decode(stored, account);
+            List<PastLogins> after = RecentLogins.add(before, logins, clock.instant());
+            var next =
+                    new StoredLogins(
+                            new UUID(random.nextLong(), random.nextLong()),
+                            last(after),
+                            LoginHistoryCodec.encode(after, account));
+            if (histories.swap(account, stored.map(StoredLogins::version), next)) {
+                if (logins.isSuccess()) {
+                    alarms.judge(user, account, before, logins);
+                }
+                return;
+            }
+        }
+    }
+
+    private static Optional<Instant> last(List<PastLogins> logins) {
+        return logins.stream().filter(PastLogins::isSuccess).map(PastLogins::last).findFirst();
+    }
+
+    /** The logins of an account, the latest first. */
+    public List<PastLogins> list(AccountId account) {
+        return decode(histories.find(account), account);
+    }
+
+    private static List<PastLogins> decode(Optional<StoredLogins> stored, AccountId account) {
+        return stored.map(it -> LoginHistoryCodec.decode(it.logins(), account)).orElse(List.of());
+    }
+}

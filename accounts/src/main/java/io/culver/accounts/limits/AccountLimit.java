@@ -1,0 +1,35 @@
+package io.culver.accounts.limits;
+
+import io.culver.model.LimitException;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Duration;
+
+/**
+ * The limits of {@link AccountLimits} that a caller can exceed, and the error that the caller
+ * receives. Metrics count refusals by these names.
+ */
+public enum AccountLimit {
+    LOST_RACES(MailError.UNAVAILABLE, "The account is busy elsewhere"),
+    HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
+    ALIASES(MailError.LIMIT, "The account has too many aliases"),
+    APP_PASSWORDS(MailError.LIMIT, "Too many app passwords"),
+    GROUPS(MailError.LIMIT, "The user is in too many groups");
+
+    private final MailError error;
+    private final String text;
+
+    AccountLimit(MailError error, String text) {
+        this.error = error;
+        this.text = text;
+    }
+
+    public MailException refusal() {
+        return new LimitException(this, error, text);
+    }
+
+    /** A refusal that sheds load, with the time to wait. */
+    public MailException refusal(Duration retryAfter) {
+        return new LimitException(this, error, text, retryAfter);
+    }
+}

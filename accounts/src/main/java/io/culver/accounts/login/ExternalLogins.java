@@ -1,0 +1,78 @@
+package io.culver.accounts.login;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.Secret;
+import io.culver.model.login.Identity;
+import java.util.List;
+import java.util.Optional;
+
+/** Logins of users whom another system authenticates, and their accounts. */
+final class ExternalLogins {
+    private final IdentitySources sources;
+    private final AccountDirectory directory;
+    private final Accounts accounts;
+
+    ExternalLogins(IdentitySources sources, AccountDirectory directory, Accounts accounts) {
+        this.sources = sources;
+        this.directory = directory;
+        this.accounts = accounts;
+    }
+
+    /** Returns whose access token this is. Fails as {@link IdentitySources.Tokens}. */
+    Identity byToken(Secret token) {
+        ExternalUser user = sources.tokens().verify(token);
+        return Authenticator.identity(entry(user), Identity.TOKEN, user.expires());
+    }
+
+    /**
+     * Returns whose password this is; nothing if it is nobody's. Fails with {@code
+     * AUTHENTICATION_FAILED} if the user has no account, or one that is disabled or has a password
+     * of its own; {@code UNAVAILABLE}.
+     */
+    Optional<Identity> byPassword(LoginName login, Secret password) {
+        return sources.passwords()
+                .verify(login, password)
+                .map(this::entry)
+                .map(entry -> {
+                    if (entry.hasPassword()) {
+                        throw refusal("The account has a password of its own");
+                    }
+                    return Authenticator.identity(entry, Identity.PASSWORD);
+                });
+    }
+
+    /** Returns whose certificate this is. Fails as {@link IdentitySources.Certificates}. */
+    Identity byCertificate(List<Octets> chain) {
+        DirectoryEntry entry = entry(sources.certificates().verify(chain));
+        return Authenticator.identity(entry, Identity.CERTIFICATE);
+    }
+
+    private DirectoryEntry entry(ExternalUser user) {
+        DirectoryEntry entry = account(user);
+        user.groups().ifPresent(it -> accounts.groups().replace(entry, it));
+        return entry;
+    }
+
+    private DirectoryEntry account(ExternalUser user) {
+        if (user.getsAccount()) {
+            try {
+                return accounts.findOrAdd(user.login());
+            } catch (MailException e) {
+                throw e.error() == MailError.INVALID ? refusal(String.valueOf(e.getMessage())) : e;
+            }
+        }
+        return directory.find(user.login()).orElseThrow(() -> refusal("The user has no account"));
+    }
+
+    private static MailException refusal(String reason) {
+        return new MailException(MailError.AUTHENTICATION_FAILED, reason);
+    }
+}

@@ -1,0 +1,90 @@
+package io.culver.accounts.password;
+
+import io.culver.accounts.store.PasswordHash;
+import io.culver.model.DataSize;
+import io.culver.model.Secret;
+import java.security.MessageDigest;
+import java.util.random.RandomGenerator;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.params.Argon2Parameters;
+
+/** Argon2, the memory-hard password hash. New hashes are Argon2id. RFC 9106 */
+final class Argon2 {
+    /** OWASP's minimum, together with 19 MiB of memory. */
+    private static final int PASSES = 2;
+
+    private static final int LANES = 1;
+    private static final int SALT_OCTETS = 16;
+    private static final int HASH_OCTETS = 32;
+
+    private final RandomGenerator random;
+    private final PhcString.Cost cost;
+
+    /**
+     * Creates a hasher.
+     *
+     * @param random for salts; must be cryptographically secure
+     * @param memory of one hash
+     */
+    Argon2(RandomGenerator random, DataSize memory) {
+        this.random = random;
+        cost = new PhcString.Cost(Math.toIntExact(memory.octets() / 1024), PASSES, LANES);
+    }
+
+    PasswordHash hash(Secret password) {
+        byte[] salt = new byte[SALT_OCTETS];
+        random.nextBytes(salt);
+        byte[] hash = derive(password, PhcString.Kind.ARGON2ID, cost, salt, HASH_OCTETS);
+        return new PhcString(PhcString.Kind.ARGON2ID, cost, salt, hash).toPasswordHash();
+    }
+
+    /**
+     * A hash of the same kind that nobody knows a password for. It takes as long to verify as
+     * others, but no time to make.
+     */
+    PasswordHash ofNobody() {
+        byte[] salt = new byte[SALT_OCTETS];
+        random.nextBytes(salt);
+        byte[] hash = new byte[HASH_OCTETS];
+        random.nextBytes(hash);
+        return new PhcString(PhcString.Kind.ARGON2ID, cost, salt, hash).toPasswordHash();
+    }
+
+    /** Whether a stored hash has the kind and cost of {@link #hash}. */
+    boolean isCurrent(PasswordHash stored) {
+        return stored.phc().startsWith(PhcString.prefix(PhcString.Kind.ARGON2ID, cost));
+    }
+
+    static PasswordVerifier verifier(PhcString expected) {
+        return password ->
+                MessageDigest.isEqual(
+                        expected.hash(),
+                        derive(
+                                password,
+                                expected.kind(),
+                                expected.cost(),
+                                expected.salt(),
+                                expected.hash().length));
+    }
+
+    private static byte[] derive(
+            Secret password, PhcString.Kind kind, PhcString.Cost cost, byte[] salt, int octets) {
+        int type =
+                switch (kind) {
+                    case ARGON2I -> Argon2Parameters.ARGON2_i;
+                    case ARGON2ID -> Argon2Parameters.ARGON2_id;
+                };
+        var generator = new Argon2BytesGenerator();
+        generator.init(
+                new Argon2Parameters.Builder(type)
+                        .withVersion(Argon2Parameters.ARGON2_VERSION_13)
+                        .withMemoryAsKB(cost.memoryKib())
+                        .withIterations(cost.passes())
+                        .withParallelism(cost.lanes())
+                        .withSalt(salt)
+                        .build());
+        byte[] hash = new byte[octets];
+        generator.generateBytes(password.reveal(), hash);
+        return hash;
+    }
+}

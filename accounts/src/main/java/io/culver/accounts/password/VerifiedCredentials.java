@@ -1,0 +1,62 @@
+package io.culver.accounts.password;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Ticker;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.HeapShare;
+import io.culver.model.Octets;
+import io.culver.model.Secret;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Caches credentials that were verified recently, so that a client that reconnects costs no
+ * hashing. An entry is an HMAC over login name and password, whose key is the stored hash: it is
+ * the same at all nodes, valid for one user only, and no longer once the password is changed.
+ */
+public final class VerifiedCredentials {
+    private static final String ALGORITHM = "HmacSHA256";
+    private static final int HEAP_PERCENT = 3;
+    private static final int ENTRY_OCTETS = 200;
+
+    private final Cache<Octets, Boolean> verified;
+
+    VerifiedCredentials(Clock clock, HeapShare heap) {
+        Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
+        verified =
+                Caffeine.newBuilder()
+                        .maximumSize(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))
+                        .expireAfterWrite(AccountLimits.VERIFIED_CREDENTIAL_AGE)
+                        .ticker(ticker)
+                        .executor(Runnable::run)
+                        .build();
+    }
+
+    boolean contains(Octets credential) {
+        return verified.getIfPresent(credential) != null;
+    }
+
+    void add(Octets credential) {
+        verified.put(credential, true);
+    }
+
+    /** The cache key of a credential. A separator keeps the parts distinct. */
+    public static Octets keyOf(DirectoryEntry entry, Secret password) {
+        try {
+            Mac mac = Mac.getInstance(ALGORITHM);
+            byte[] key = entry.hash().phc().getBytes(StandardCharsets.US_ASCII);
+            mac.init(new SecretKeySpec(key, ALGORITHM));
+            mac.update(entry.login().value().getBytes(StandardCharsets.UTF_8));
+            mac.update((byte) 0);
+            return Octets.wrap(mac.doFinal(password.reveal()));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has HmacSHA256", e);
+        }
+    }
+}

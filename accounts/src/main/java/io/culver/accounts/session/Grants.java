@@ -1,0 +1,232 @@
+package io.culver.accounts.session;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.codec.GrantCodec;
+import io.culver.accounts.domain.Grant;
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.SessionEnd;
+import io.culver.model.AccountId;
+import io.culver.model.HeapShare;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.login.Identity;
+import io.culver.model.login.SessionFilter;
+import java.nio.ByteBuffer;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Signs, checks and renews grants. A front end gets a grant as a token: {@code 1 key-id signature
+ * claims}. A front end without a certificate gets {@code 0 claims}: its calls are not checked, so
+ * that the token only says what to renew. Thread-safe.
+ */
+public final class Grants {
+    private static final Logger log = LoggerFactory.getLogger(Grants.class);
+
+    /** How long a grant is valid unless it is renewed. */
+    public static final Duration VALIDITY = Duration.ofMinutes(15);
+
+    /** Grants that have been checked: less than 1 KiB each, in 2 % of the heap. */
+    private static final int CHECKED = HeapShare.OF_THIS_PROCESS.entries(2, 1024);
+
+    private static final byte UNSIGNED = 0;
+    private static final byte SIGNED = 1;
+    private static final int UUID_OCTETS = 16;
+    private static final int SIGNATURE_OCTETS = 64;
+
+    private final GrantRecords records;
+    private final GrantKeys keys;
+    private final SessionEnds sessionEnds;
+    private final Clock clock;
+    private final Cache<Octets, Grant> checked =
+            Caffeine.newBuilder().maximumSize(CHECKED).expireAfterWrite(VALIDITY).build();
+
+    /**
+     * Uses the keys of this store.
+     *
+     * @param random must be cryptographically secure
+     */
+    public Grants(GrantRecords records, Clock clock, RandomGenerator random) {
+        this.records = records;
+        this.clock = clock;
+        this.sessionEnds = new SessionEnds(records, clock, HeapShare.OF_THIS_PROCESS);
+        this.keys = new GrantKeys(records, clock, random);
+    }
+
+    /**
+     * Returns the token of a new login.
+     *
+     * @param began when the login began, before its credential was checked
+     * @param frontEnd the name in the front end's certificate; empty if it has none
+     */
+    public Octets issue(
+            Identity identity,
+            Set<Grant.Right> rights,
+            Instant began,
+            String session,
+            String frontEnd) {
+        Instant end = clock.instant().plus(VALIDITY);
+        return sign(new Grant(identity, rights, session, frontEnd, began, end));
+    }
+
+    /**
+     * The next token of a login.
+     *
+     * @param due the time after which it must be renewed, so that an end is noticed in time
+     */
+    public record Renewed(Octets token, Duration due) {}
+
+    /**
+     * Returns the next tokens of some logins, in the same order. Empty for a login whose sessions
+     * had to end, whose credential has expired, or whose token is no longer valid.
+     */
+    public List<Optional<Renewed>> renew(List<Octets> tokens, String frontEnd) {
+        List<Optional<Grant>> grants = tokens.stream().map(it -> renewable(it, frontEnd)).toList();
+        Map<Grant, SessionEnds.Read> reads =
+                sessionEnds.newerThan(grants.stream().flatMap(Optional::stream).toList());
+        return grants.stream()
+                .map(grant -> grant.flatMap(it -> renew(it, Objects.requireNonNull(reads.get(it)))))
+                .toList();
+    }
+
+    /** The grant's time counts from the read, as later ends are unknown. */
+    private Optional<Renewed> renew(Grant grant, SessionEnds.Read read) {
+        Instant now = clock.instant();
+        if (grant.identity().isExpired(now)
+                || read.ends().stream().anyMatch(it -> ends(it, grant))) {
+            return Optional.empty();
+        }
+        Octets token = sign(grant.until(read.time().plus(VALIDITY)));
+        return Optional.of(
+                new Renewed(token, Duration.between(now, read.time().plus(SessionEnds.AGE))));
+    }
+
+    /** Encrypts with the keys of these grants. */
+    public Reminders reminders() {
+        return new Reminders(keys);
+    }
+
+    private Optional<Grant> renewable(Octets token, String frontEnd) {
+        try {
+            return Optional.of(frontEnd.isEmpty() ? decode(token) : check(token, frontEnd));
+        } catch (MailException invalid) {
+            if (invalid.error() == MailError.PERMISSION_DENIED) {
+                return Optional.empty();
+            }
+            throw invalid;
+        }
+    }
+
+    private static boolean ends(SessionEnd end, Grant grant) {
+        SessionFilter ended =
+                end.credential().equals(SessionEnd.ALL)
+                        ? new SessionFilter.OfAccount(end.account())
+                        : new SessionFilter.OfCredential(end.account(), end.credential());
+        return !grant.began().isAfter(end.time())
+                && ended.matches(grant.identity(), grant.session());
+    }
+
+    /**
+     * Makes every node refuse to renew the grants of logins that have begun by now.
+     *
+     * @param credential ends only logins with it, or {@link SessionEnd#ALL}
+     */
+    public void end(AccountId account, String credential) {
+        sessionEnds.add(new SessionEnd(account, credential, Instant.ofEpochMilli(clock.millis())));
+    }
+
+    /** Deletes what is stored about the end of logins whose grants are no longer valid. */
+    public void deleteOldRecords() {
+        try {
+            records.deleteSessionEnds(clock.instant().minus(GrantKeys.AGE));
+        } catch (MailException e) {
+            log.atDebug()
+                    .setCause(e)
+                    .log("Ends of old sessions not deleted; a later round retries");
+        }
+    }
+
+    /**
+     * Returns what a token says, if it is valid for this front end. Otherwise fails with {@code
+     * PERMISSION_DENIED} and the reason for the log.
+     *
+     * @param frontEnd the name in the front end's certificate
+     */
+    public Grant check(Octets token, String frontEnd) {
+        Grant grant = checked.getIfPresent(token);
+        if (grant == null) {
+            verify(token);
+            grant = decode(token);
+            checked.put(token, grant);
+        }
+        if (!grant.frontEnd().equals(frontEnd)) {
+            throw refusal("grant of another front end");
+        }
+        if (!clock.instant().isBefore(grant.end())) {
+            throw refusal("expired grant");
+        }
+        return grant;
+    }
+
+    private Octets sign(Grant grant) {
+        Octets claims = GrantCodec.encode(grant);
+        if (grant.frontEnd().isEmpty()) {
+            return Octets.wrap(
+                    ByteBuffer.allocate(1 + claims.size())
+                            .put(UNSIGNED)
+                            .put(claims.asReadOnlyBuffer())
+                            .array());
+        }
+        GrantKeys.Pair key = keys.current();
+        return Octets.wrap(
+                ByteBuffer.allocate(1 + UUID_OCTETS + SIGNATURE_OCTETS + claims.size())
+                        .put(SIGNED)
+                        .putLong(key.id().getMostSignificantBits())
+                        .putLong(key.id().getLeastSignificantBits())
+                        .put(key.sign(claims.toArray()))
+                        .put(claims.asReadOnlyBuffer())
+                        .array());
+    }
+
+    private void verify(Octets token) {
+        ByteBuffer parts = token.asReadOnlyBuffer();
+        if (parts.remaining() <= 1 + UUID_OCTETS + SIGNATURE_OCTETS || parts.get() != SIGNED) {
+            throw refusal(token.size() == 0 ? "no grant" : "unsigned grant");
+        }
+        UUID id = new UUID(parts.getLong(), parts.getLong());
+        GrantKeys.Pair key = keys.find(id).orElseThrow(() -> refusal("grant with an unknown key"));
+        byte[] signature = new byte[SIGNATURE_OCTETS];
+        parts.get(signature);
+        if (!key.isValid(signature, Octets.copyOf(parts).toArray())) {
+            throw refusal("forged grant");
+        }
+    }
+
+    private static Grant decode(Octets token) {
+        ByteBuffer parts = token.asReadOnlyBuffer();
+        int header =
+                parts.hasRemaining() && parts.get(0) == SIGNED
+                        ? 1 + UUID_OCTETS + SIGNATURE_OCTETS
+                        : 1;
+        if (parts.remaining() < header) {
+            throw refusal("malformed grant");
+        }
+        return GrantCodec.decode(Octets.copyOf(parts.position(header)));
+    }
+
+    private static MailException refusal(String reason) {
+        return new MailException(MailError.PERMISSION_DENIED, reason);
+    }
+}

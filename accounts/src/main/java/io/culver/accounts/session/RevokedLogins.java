@@ -1,0 +1,51 @@
+package io.culver.accounts.session;
+
+import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.store.SessionEnd;
+import io.culver.model.AccountId;
+import io.culver.model.login.Identity;
+import io.culver.model.login.SessionEndReason;
+import io.culver.model.login.SessionFilter;
+
+/**
+ * Ends sessions whose credential or account is no longer valid, or that the operator ends: at once
+ * at all front ends that this node reaches, and at the others when they renew their grants.
+ */
+public final class RevokedLogins implements AccessChange.Listener {
+    private final Grants grants;
+    private final OpenSessions sessions;
+
+    public RevokedLogins(Grants grants, OpenSessions sessions) {
+        this.grants = grants;
+        this.sessions = sessions;
+    }
+
+    @Override
+    public void changed(AccountId account, AccessChange change) {
+        switch (change) {
+            case PASSWORD -> end(account, Identity.PASSWORD, SessionEndReason.NEW_PASSWORD);
+            case DISABLED -> endAll(account, SessionEndReason.ACCOUNT_DISABLED);
+            case DELETED -> endAll(account, SessionEndReason.ACCOUNT_DELETED);
+        }
+    }
+
+    /** Ends the sessions that logged in with a credential that is no longer valid. */
+    public void revoked(AccountId account, String credential) {
+        end(account, credential, SessionEndReason.CREDENTIAL_REVOKED);
+    }
+
+    /** Ends all sessions of an account, whose users can log in again. */
+    public void ended(AccountId account) {
+        endAll(account, SessionEndReason.OPERATOR);
+    }
+
+    private void end(AccountId account, String credential, SessionEndReason reason) {
+        grants.end(account, credential);
+        sessions.end(new SessionFilter.OfCredential(account, credential), reason);
+    }
+
+    private void endAll(AccountId account, SessionEndReason reason) {
+        grants.end(account, SessionEnd.ALL);
+        sessions.end(new SessionFilter.OfAccount(account), reason);
+    }
+}

@@ -1,0 +1,30 @@
+package io.culver.accounts.source;
+
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A user whom another system has authenticated.
+ *
+ * @param login the login name of their account
+ * @param getsAccount whether an account is created if they have none
+ * @param expires when their session must end; empty for never
+ * @param groups all groups that they are in; empty if the other system does not decide about groups
+ */
+public record ExternalUser(
+        LoginName login,
+        boolean getsAccount,
+        Optional<Instant> expires,
+        Optional<Set<GroupName>> groups) {
+    public ExternalUser {
+        groups = groups.map(Set::copyOf);
+    }
+
+    /** A user whose session need not end, and whose groups are Culver's. */
+    public ExternalUser(LoginName login, boolean getsAccount) {
+        this(login, getsAccount, Optional.empty(), Optional.empty());
+    }
+}

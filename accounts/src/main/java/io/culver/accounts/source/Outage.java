@@ -1,0 +1,37 @@
+package io.culver.accounts.source;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+
+/** Logs when another system stops responding and when it responds again, not each failure. */
+public final class Outage {
+    private final Logger log;
+    private final String system;
+    private final AtomicBoolean isAway = new AtomicBoolean();
+
+    /**
+     * Starts with a system that responds.
+     *
+     * @param system its address
+     */
+    public Outage(Logger log, String system) {
+        this.log = log;
+        this.system = system;
+    }
+
+    public void begin(Exception cause) {
+        if (!isAway.getAndSet(true)) {
+            log.atWarn()
+                    .addKeyValue("system", system)
+                    .setCause(cause)
+                    .log(
+                            "Identity source does not respond; logins that need it fail, and mail for new users waits");
+        }
+    }
+
+    public void end() {
+        if (isAway.get() && isAway.getAndSet(false)) {
+            log.atInfo().addKeyValue("system", system).log("Identity source responds again");
+        }
+    }
+}

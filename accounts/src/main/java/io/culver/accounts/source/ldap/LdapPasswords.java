@@ -1,0 +1,244 @@
+package io.culver.accounts.source.ldap;
+
+import com.unboundid.ldap.sdk.DN;
+import com.unboundid.ldap.sdk.DereferencePolicy;
+import com.unboundid.ldap.sdk.Filter;
+import com.unboundid.ldap.sdk.LDAPConnectionPool;
+import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.RDN;
+import com.unboundid.ldap.sdk.ResultCode;
+import com.unboundid.ldap.sdk.SearchRequest;
+import com.unboundid.ldap.sdk.SearchResultEntry;
+import com.unboundid.ldap.sdk.SearchScope;
+import com.unboundid.ldap.sdk.SimpleBindRequest;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Outage;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Finds users in an LDAP directory, and verifies their passwords by binding as them. */
+public final class LdapPasswords
+        implements IdentitySources.Passwords, IdentitySources.Users, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(LdapPasswords.class);
+
+    /** What the filter has in place of the user's name. */
+    private static final String USER = "{user}";
+
+    /** Results of a bind that are about the user, not about the server. RFC 4513 §5.1.3 */
+    private static final Set<ResultCode> REFUSALS =
+            Set.of(
+                    ResultCode.INVALID_CREDENTIALS,
+                    ResultCode.INAPPROPRIATE_AUTHENTICATION,
+                    ResultCode.CONSTRAINT_VIOLATION,
+                    ResultCode.NO_SUCH_OBJECT,
+                    ResultCode.UNWILLING_TO_PERFORM);
+
+    private final LdapConfig config;
+    private final DN nobody;
+    private final LDAPConnectionPool searches;
+    private final LDAPConnectionPool binds;
+    private final Outage outage;
+    private final Clock clock;
+    private final Consumer<Duration> pause;
+
+    /** How long the last bind as an existing user took. */
+    private volatile Duration bindTime = Duration.ZERO;
+
+    /**
+     * Opens no connection before the first login.
+     *
+     * @throws IllegalArgumentException if a setting cannot be used
+     */
+    public LdapPasswords(LdapConfig config, Clock clock, Consumer<Duration> pause) {
+        this.config = config;
+        this.clock = clock;
+        this.pause = pause;
+        if (!config.filter().contains(USER)) {
+            throw new IllegalArgumentException(
+                    "the filter %s has no {user} for the user's name, as in (uid={user})"
+                            .formatted(config.filter()));
+        }
+        try {
+            nobody = new DN(new RDN("cn", "nobody"), new DN(config.base()));
+            var _ = filter(new LoginName("anybody"));
+        } catch (LDAPException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        var servers = new LdapServers(config.servers(), clock);
+        searches = LdapConnections.searches(config, servers);
+        binds = LdapConnections.binds(config, servers);
+        outage = new Outage(log, String.join(", ", config.servers()));
+    }
+
+    /**
+     * Refuses empty passwords, as an LDAP server may accept them as an unauthenticated bind. RFC
+     * 4513 §5.1.2
+     */
+    @Override
+    public Optional<ExternalUser> verify(LoginName user, Secret password) {
+        if (password.length() == 0 || password.length() > AccountLimits.PASSWORD_OCTETS) {
+            return Optional.empty();
+        }
+        try {
+            Optional<SearchResultEntry> entry = entry(user);
+            boolean isRight = bindEvenly(entry, password);
+            outage.end();
+            return entry.filter(_ -> isRight)
+                    .map(it ->
+                            new ExternalUser(
+                                    login(it),
+                                    config.addsAccounts(),
+                                    Optional.empty(),
+                                    groups(it)));
+        } catch (LDAPException e) {
+            throw unavailable(e);
+        }
+    }
+
+    @Override
+    public Optional<LoginName> find(LoginName address) {
+        try {
+            Optional<SearchResultEntry> entry = entry(address);
+            outage.end();
+            return entry.map(this::login);
+        } catch (LDAPException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private MailException unavailable(LDAPException cause) {
+        outage.begin(cause);
+        return new MailException(MailError.UNAVAILABLE, "The LDAP directory is unavailable");
+    }
+
+    private Optional<SearchResultEntry> entry(LoginName user) throws LDAPException {
+        for (LoginName form : config.forms().of(user)) {
+            Optional<SearchResultEntry> entry = search(form);
+            if (entry.isPresent()) {
+                return entry;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Fails if the base does not exist, which must not look as if no user did. */
+    private Optional<SearchResultEntry> search(LoginName user) throws LDAPException {
+        var request =
+                new SearchRequest(
+                        config.base(),
+                        SearchScope.SUB,
+                        DereferencePolicy.NEVER,
+                        1,
+                        (int) LdapConnections.PATIENCE.toSeconds(),
+                        false,
+                        filter(user),
+                        attributes());
+        try {
+            List<SearchResultEntry> found = searches.search(request).getSearchEntries();
+            return found == null ? Optional.empty() : found.stream().findFirst();
+        } catch (LDAPException e) {
+            if (e.getResultCode().equals(ResultCode.SIZE_LIMIT_EXCEEDED)) {
+                throw refusal("The LDAP filter finds several entries for this user");
+            }
+            throw e;
+        }
+    }
+
+    private String[] attributes() {
+        return Stream.of(config.nameAttribute(), config.groupsAttribute())
+                .filter(it -> !it.isEmpty())
+                .toArray(String[]::new);
+    }
+
+    private Optional<Set<GroupName>> groups(SearchResultEntry entry) {
+        if (config.groupsAttribute().isEmpty()) {
+            return Optional.empty();
+        }
+        String[] values = entry.getAttributeValues(config.groupsAttribute());
+        Stream<String> groups = values == null ? Stream.empty() : Arrays.stream(values);
+        return Optional.of(Groups.valid(groups.map(LdapPasswords::groupName)));
+    }
+
+    /** Of {@code cn=staff,ou=groups,dc=example,dc=org}, the name is {@code staff}. */
+    private static String groupName(String value) {
+        try {
+            RDN first = new DN(value).getRDN();
+            return first == null ? value : first.getAttributeValues()[0];
+        } catch (LDAPException _) {
+            return value;
+        }
+    }
+
+    private Filter filter(LoginName user) throws LDAPException {
+        return Filter.create(config.filter().replace(USER, Filter.encodeValue(user.value())));
+    }
+
+    /**
+     * Servers hash passwords only for existing users. So that the time does not reveal which exist,
+     * the bind for an unknown one is made to last as long as the last bind of a known one.
+     */
+    private boolean bindEvenly(Optional<SearchResultEntry> entry, Secret password)
+            throws LDAPException {
+        Instant began = clock.instant();
+        boolean isRight = bind(entry.isPresent() ? entry.get().getParsedDN() : nobody, password);
+        Duration time = Duration.between(began, clock.instant());
+        if (entry.isEmpty()) {
+            pause.accept(bindTime.minus(time));
+        } else if (time.compareTo(LdapConnections.PATIENCE) < 0) { // not one that was repeated
+            bindTime = time;
+        }
+        return isRight;
+    }
+
+    private boolean bind(DN dn, Secret password) throws LDAPException {
+        try {
+            var _ = binds.bind(new SimpleBindRequest(dn, password.reveal()));
+            return true;
+        } catch (LDAPException e) {
+            if (REFUSALS.contains(e.getResultCode())) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The values of an attribute have no order, so only a single one can name the account. */
+    private LoginName login(SearchResultEntry entry) {
+        String[] names = entry.getAttributeValues(config.nameAttribute());
+        if (names == null || names.length != 1) {
+            throw refusal("The user's LDAP entry needs one value of " + config.nameAttribute());
+        }
+        try {
+            return new LoginName(names[0]);
+        } catch (IllegalArgumentException e) {
+            throw refusal("The user's LDAP entry has no login name in " + config.nameAttribute());
+        }
+    }
+
+    private static MailException refusal(String reason) {
+        return new MailException(MailError.AUTHENTICATION_FAILED, reason);
+    }
+
+    @Override
+    public void close() {
+        searches.close();
+        binds.close();
+    }
+}

@@ -1,0 +1,145 @@
+package io.culver.accounts.source.oidc;
+
+import com.nimbusds.jose.JOSEException;
+import com.nimbusds.jose.JOSEObjectType;
+import com.nimbusds.jose.JWSAlgorithm;
+import com.nimbusds.jose.proc.BadJOSEException;
+import com.nimbusds.jose.proc.DefaultJOSEObjectTypeVerifier;
+import com.nimbusds.jose.proc.JWSVerificationKeySelector;
+import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jwt.EncryptedJWT;
+import com.nimbusds.jwt.JWT;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.JWTParser;
+import com.nimbusds.jwt.proc.DefaultJWTProcessor;
+import io.culver.accounts.source.ExternalUser;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.Outage;
+import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+import java.time.Clock;
+import java.util.Date;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Verifies access tokens of one OpenID provider. */
+public final class OpenIdProvider implements IdentitySources.Tokens, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(OpenIdProvider.class);
+
+    /** Only signatures by public keys: with HMAC, a published key could serve as the secret. */
+    private static final Set<JWSAlgorithm> ALGORITHMS =
+            Set.of(
+                    JWSAlgorithm.RS256,
+                    JWSAlgorithm.RS384,
+                    JWSAlgorithm.RS512,
+                    JWSAlgorithm.PS256,
+                    JWSAlgorithm.PS384,
+                    JWSAlgorithm.PS512,
+                    JWSAlgorithm.ES256,
+                    JWSAlgorithm.ES384,
+                    JWSAlgorithm.ES512);
+
+    /** The types of access tokens that follow RFC 9068 §4. Others have the type JWT, or none. */
+    private static final JOSEObjectType ACCESS_TOKEN = new JOSEObjectType("at+jwt");
+
+    private static final JOSEObjectType LONG_ACCESS_TOKEN =
+            new JOSEObjectType("application/at+jwt");
+
+    /** Tokens that list many groups take some KiB. */
+    private static final int TOKEN_OCTETS = 24 * 1024;
+
+    private final OpenIdConfig config;
+    private final ProviderRequests requests;
+    private final DefaultJWTProcessor<SecurityContext> signatures = new DefaultJWTProcessor<>();
+    private final TokenIntrospection introspection;
+    private final ClaimRules rules;
+
+    /**
+     * Sends no request before the first login.
+     *
+     * @throws IllegalArgumentException if the issuer cannot be used
+     */
+    public OpenIdProvider(OpenIdConfig config, Clock clock) {
+        if (!ProviderRequests.isSafe(config.issuer())) {
+            throw new IllegalArgumentException("it must begin with https://");
+        }
+        this.config = config;
+        requests = new ProviderRequests(config.trust());
+        String issuer = config.issuer().toString();
+        var metadata =
+                new ProviderMetadata(config.issuer(), requests, clock, new Outage(log, issuer));
+        signatures.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, metadata));
+        signatures.setJWSTypeVerifier(
+                new DefaultJOSEObjectTypeVerifier<>(
+                        JOSEObjectType.JWT, ACCESS_TOKEN, LONG_ACCESS_TOKEN, null));
+        signatures.setJWTClaimsSetVerifier(null); // ClaimRules checks the claims
+        introspection =
+                new TokenIntrospection(
+                        config.client(), metadata, requests, new Outage(log, issuer));
+        rules = new ClaimRules(config, clock);
+    }
+
+    @Override
+    public ExternalUser verify(Secret token) {
+        if (token.length() > TOKEN_OCTETS) {
+            throw ClaimRules.refusal("The token is too long");
+        }
+        String text = new String(token.reveal(), StandardCharsets.UTF_8);
+        Optional<JWT> jwt = parse(text);
+        JWTClaimsSet claims = jwt.isPresent() ? signed(jwt.get()) : opaque(text);
+        LoginName user = rules.check(claims);
+        if (jwt.isPresent() && config.introspection() == Introspection.ALWAYS) {
+            var _ = introspection.claims(text);
+        }
+        return new ExternalUser(
+                user,
+                config.addsAccounts(),
+                Optional.ofNullable(claims.getExpirationTime())
+                        .filter(_ -> config.endsSessions())
+                        .map(Date::toInstant),
+                rules.groups(claims));
+    }
+
+    /** Empty for tokens that only the provider can read, which include encrypted ones. RFC 7516 */
+    private static Optional<JWT> parse(String token) {
+        try {
+            return Optional.of(JWTParser.parse(token)).filter(it -> !(it instanceof EncryptedJWT));
+        } catch (ParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The claims of a token with a valid signature. */
+    private JWTClaimsSet signed(JWT token) {
+        try {
+            JWTClaimsSet claims = signatures.process(token, null);
+            if (claims.getExpirationTime() == null) {
+                throw ClaimRules.refusal("The token does not expire");
+            }
+            return claims;
+        } catch (BadJOSEException | JOSEException e) {
+            throw ClaimRules.refusal(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** The claims of a token that only the provider can read. */
+    private JWTClaimsSet opaque(String token) {
+        if (config.introspection() == Introspection.NEVER) {
+            throw ClaimRules.refusal("The token is not a JWT, or is encrypted");
+        }
+        JWTClaimsSet claims = introspection.claims(token);
+        return claims.getIssuer() == null
+                ? new JWTClaimsSet.Builder(claims).issuer(config.issuer().toString()).build()
+                : claims;
+    }
+
+    @Override
+    public void close() {
+        requests.close();
+    }
+}

@@ -1,0 +1,144 @@
+package io.culver.accounts.source.oidc;
+
+import com.nimbusds.jose.jwk.JWK;
+import com.nimbusds.jose.jwk.JWKSelector;
+import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jose.jwk.source.JWKSource;
+import com.nimbusds.jose.proc.SecurityContext;
+import io.culver.accounts.source.Outage;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.text.ParseException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the identity provider publishes: its endpoints and signature keys. They are read at the
+ * first login, and again at a login when they are old or a token has an unknown key. While the
+ * provider does not respond, known keys stay valid. OpenID Connect Discovery 1.0 §4
+ */
+final class ProviderMetadata implements JWKSource<SecurityContext> {
+    /** Age from which the next login causes the metadata and keys to be read again. */
+    private static final Duration AGE = Duration.ofMinutes(10);
+
+    /** Shortest time between two attempts, as anybody can send tokens with unknown keys. */
+    private static final Duration INTERVAL = Duration.ofSeconds(10);
+
+    private static final Published NOTHING =
+            new Published(Map.of(), new JWKSet(), Instant.EPOCH, false);
+
+    private final URI issuer;
+    private final ProviderRequests requests;
+    private final Clock clock;
+    private final Outage outage;
+    private final Semaphore reading = new Semaphore(1);
+    private volatile Published last = NOTHING;
+
+    ProviderMetadata(URI issuer, ProviderRequests requests, Clock clock, Outage outage) {
+        this.issuer = issuer;
+        this.requests = requests;
+        this.clock = clock;
+        this.outage = outage;
+    }
+
+    /** Returns the keys that may have signed a token. Fails with {@code UNAVAILABLE}. */
+    @Override
+    public List<JWK> get(JWKSelector selector, @Nullable SecurityContext context) {
+        Published known = last;
+        List<JWK> keys = selector.select(known.keys());
+        if (keys.isEmpty()) {
+            Published newest = readAgain();
+            keys = selector.select(newest.keys());
+            if (keys.isEmpty() && !newest.isComplete()) {
+                throw unavailable();
+            }
+        } else if (isDue(known, known.isComplete() ? AGE : INTERVAL) && reading.tryAcquire()) {
+            Thread.ofVirtual().start(this::replace);
+        }
+        return keys;
+    }
+
+    /** Returns one of the provider's endpoints, by its name in the metadata. */
+    URI endpoint(String name) throws IOException {
+        Published known = last;
+        Published published = known.metadata().containsKey(name) ? known : readAgain();
+        if (published.metadata().get(name) instanceof String address) {
+            return URI.create(address);
+        }
+        throw new IOException("The metadata of " + issuer + " has no " + name);
+    }
+
+    /**
+     * Reads the metadata, unless there was an attempt in the last ten seconds. Waits for an attempt
+     * that is under way.
+     */
+    private Published readAgain() {
+        reading.acquireUninterruptibly();
+        if (isDue(last, INTERVAL)) {
+            return replace();
+        }
+        reading.release();
+        return last;
+    }
+
+    private boolean isDue(Published published, Duration age) {
+        return !clock.instant().isBefore(published.tried().plus(age));
+    }
+
+    /**
+     * Reads the metadata and keys. The caller must hold the permit of {@code reading}, which this
+     * releases.
+     */
+    private Published replace() {
+        Published known = last;
+        Published newest = known;
+        try {
+            newest = read();
+            outage.end();
+        } catch (IOException | ParseException | IllegalArgumentException e) {
+            newest = new Published(known.metadata(), known.keys(), clock.instant(), false);
+            outage.begin(e);
+        } finally {
+            last = newest;
+            reading.release();
+        }
+        return newest;
+    }
+
+    private Published read() throws IOException, ParseException {
+        String path =
+                issuer.toString().replaceFirst("/$", "") + "/.well-known/openid-configuration";
+        Map<String, Object> metadata = read(path);
+        if (!issuer.toString().equals(metadata.get("issuer"))) {
+            throw new IOException(path + " is of the issuer " + metadata.get("issuer"));
+        }
+        if (!(metadata.get("jwks_uri") instanceof String keys)) {
+            throw new IOException(path + " names no keys");
+        }
+        return new Published(metadata, JWKSet.parse(read(keys)), clock.instant(), true);
+    }
+
+    private Map<String, Object> read(String address) throws IOException {
+        return requests.send(HttpRequest.newBuilder(URI.create(address)));
+    }
+
+    static MailException unavailable() {
+        return new MailException(MailError.UNAVAILABLE, "The identity provider is unavailable");
+    }
+
+    /**
+     * The result of the last attempt.
+     *
+     * @param isComplete false if it failed; then the metadata and keys are those known before
+     */
+    private record Published(
+            Map<String, Object> metadata, JWKSet keys, Instant tried, boolean isComplete) {}
+}

@@ -1,0 +1,106 @@
+package io.culver.accounts.source.oidc;
+
+import com.nimbusds.jose.util.JSONObjectUtils;
+import io.culver.accounts.source.Loopback;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.net.ssl.SSLContext;
+
+/** HTTP requests to the identity provider, bounded in time, size and number. */
+final class ProviderRequests implements AutoCloseable {
+    /**
+     * Time for one request. Front ends wait ten seconds for a login, which seldom needs more than
+     * two.
+     */
+    private static final Duration PATIENCE = Duration.ofSeconds(4);
+
+    /** Concurrent requests. Further ones fail, as the provider is slower than logins arrive. */
+    private static final int REQUESTS = 64;
+
+    /** Largest response: the published keys of large providers take about 20 KiB. */
+    private static final int RESPONSE_OCTETS = 512 * 1024;
+
+    private final Semaphore places = new Semaphore(REQUESTS);
+    private final HttpClient http;
+
+    ProviderRequests(SSLContext trust) {
+        http =
+                HttpClient.newBuilder()
+                        .sslContext(trust)
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .followRedirects(HttpClient.Redirect.NEVER)
+                        .connectTimeout(PATIENCE)
+                        .build();
+    }
+
+    /** Whether tokens and keys are safe on the way: by TLS, or on this machine. */
+    static boolean isSafe(URI address) {
+        return "https".equals(address.getScheme())
+                || ("http".equals(address.getScheme())
+                        && address.getHost() != null
+                        && Loopback.isHost(address.getHost()));
+    }
+
+    /** Sends a request, and returns the JSON object of the response. */
+    Map<String, Object> send(HttpRequest.Builder request) throws IOException {
+        HttpRequest complete = request.setHeader("Accept", "application/json").build();
+        if (!isSafe(complete.uri())) {
+            throw new IOException(complete.uri() + " is not an https address");
+        }
+        if (!places.tryAcquire()) {
+            throw new IOException("Too many concurrent requests to " + complete.uri());
+        }
+        try {
+            HttpResponse<byte[]> response = await(complete);
+            if (response.statusCode() != 200) {
+                throw new IOException(complete.uri() + " responds " + response.statusCode());
+            }
+            return JSONObjectUtils.parse(new String(response.body(), StandardCharsets.UTF_8));
+        } catch (ParseException e) {
+            throw new IOException(complete.uri() + " does not respond with JSON", e);
+        } finally {
+            places.release();
+        }
+    }
+
+    /**
+     * Also limits the time for the body of the response, unlike the timeout of {@link HttpRequest}.
+     */
+    private HttpResponse<byte[]> await(HttpRequest request) throws IOException {
+        CompletableFuture<HttpResponse<byte[]>> response =
+                http.sendAsync(
+                        request,
+                        BodyHandlers.limiting(BodyHandlers.ofByteArray(), RESPONSE_OCTETS));
+        try {
+            return response.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException(request.uri() + " fails", e.getCause());
+        } catch (TimeoutException e) {
+            response.cancel(true);
+            throw new IOException(request.uri() + " does not respond", e);
+        } catch (InterruptedException e) {
+            response.cancel(true);
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+    }
+}

@@ -1,0 +1,67 @@
+package io.culver.accounts.source.oidc;
+
+import com.nimbusds.jwt.JWTClaimsSet;
+import io.culver.accounts.source.Outage;
+import io.culver.accounts.source.oidc.OpenIdConfig.Client;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
+import java.util.Base64;
+import java.util.Map;
+
+/** Asks the provider whether a token is valid, and for its claims. RFC 7662 §2 */
+final class TokenIntrospection {
+    private final Client client;
+    private final ProviderMetadata metadata;
+    private final ProviderRequests requests;
+    private final Outage outage;
+
+    TokenIntrospection(
+            Client client, ProviderMetadata metadata, ProviderRequests requests, Outage outage) {
+        this.client = client;
+        this.metadata = metadata;
+        this.requests = requests;
+        this.outage = outage;
+    }
+
+    /**
+     * Returns the claims of a valid token. Fails with {@code AUTHENTICATION_FAILED}; {@code
+     * UNAVAILABLE}.
+     */
+    JWTClaimsSet claims(String token) {
+        try {
+            Map<String, Object> response = requests.send(request(token));
+            outage.end();
+            if (!Boolean.TRUE.equals(response.get("active"))) {
+                throw new MailException(
+                        MailError.AUTHENTICATION_FAILED,
+                        "The token is expired, revoked or unknown");
+            }
+            return JWTClaimsSet.parse(response);
+        } catch (IOException | ParseException | IllegalArgumentException e) {
+            outage.begin(e);
+            throw ProviderMetadata.unavailable();
+        }
+    }
+
+    /** The client authenticates itself as in RFC 6749 §2.3.1. */
+    private HttpRequest.Builder request(String token) throws IOException {
+        String secret = new String(client.secret().reveal(), StandardCharsets.UTF_8);
+        String credentials = encode(client.id()) + ":" + encode(secret);
+        String basic =
+                Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.US_ASCII));
+        return HttpRequest.newBuilder(metadata.endpoint("introspection_endpoint"))
+                .header("Authorization", "Basic " + basic)
+                .header("Content-Type", "application/x-www-form-urlencoded")
+                .POST(BodyPublishers.ofString("token=" + encode(token)));
+    }
+
+    private static String encode(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,65 @@
+package io.culver.accounts.store;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The accounts by their names. Each name belongs to one account at most. Every change is atomic:
+ * nobody sees an account with only some of its new names.
+ */
+public interface AccountDirectory {
+    /** The result of a change. */
+    enum Outcome {
+        DONE,
+        /** The account was changed or deleted by somebody else. */
+        CHANGED,
+        /** Another account has one of the names. */
+        TAKEN
+    }
+
+    /** Adds an account. Returns false, and changes nothing, if one of its names is taken. */
+    boolean add(DirectoryEntry entry);
+
+    /** The account with this login name or alias. */
+    Optional<DirectoryEntry> find(LoginName name);
+
+    /**
+     * As {@link #find}, for what happens often. Returns every change that succeeded before; one
+     * whose outcome is unknown may appear later.
+     */
+    default Optional<DirectoryEntry> findQuickly(LoginName name) {
+        return find(name);
+    }
+
+    /**
+     * Replaces an entry that is still the same, and changes nothing otherwise.
+     *
+     * @param next the same account, such as with another login name
+     */
+    Outcome replace(DirectoryEntry entry, DirectoryEntry next);
+
+    /**
+     * Deletes the account with this login name or alias, and adds a record of the deletion in place
+     * of an earlier one. After a failure, both the account and the record may exist, but an account
+     * is never deleted without a record. Returns false if no account has the name.
+     */
+    boolean delete(LoginName name, Instant time);
+
+    /** Visits all accounts, in no particular order and without loading them all at once. */
+    void forEach(Consumer<DirectoryEntry> visitor);
+
+    /** Visits the accounts of a slice. Each account is in one, and stays there if it is renamed. */
+    void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor);
+
+    /** Visits all records of deletions in the same way. */
+    void forEachDeletion(Consumer<Deletion> visitor);
+
+    /** Visits the records of deletions of a slice. Each is in one. */
+    void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor);
+
+    /** Deletes the record of this account's deletion; succeeds if there is none. */
+    void forgetDeletion(AccountId account);
+}

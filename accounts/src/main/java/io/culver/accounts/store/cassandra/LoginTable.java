@@ -1,0 +1,168 @@
+package io.culver.accounts.store.cassandra;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.storage.cassandra.CasOutcome;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Table {@code login}: one partition per account. Its key is the login name that the account had
+ * first, or the account's id if another row had that key. If the account has other names, they are
+ * in the row. Written conditionally only and listed at LOCAL_QUORUM. Callers choose the consistency
+ * level of other reads: with LOCAL_SERIAL, changes are linearizable.
+ */
+final class LoginTable {
+    private static final String INSERT =
+            """
+            INSERT INTO login (login, account_id, password_hash, names, disabled)
+            VALUES (:login, :account, :hash, :names, :disabled) IF NOT EXISTS
+            """;
+    private static final String UPDATE =
+            """
+            UPDATE login SET password_hash = :hash, names = :names, disabled = :disabled
+            WHERE login = :login
+            IF account_id = :account AND password_hash = :old_hash
+            AND names = :old_names AND disabled = :old_disabled
+            """;
+    private static final String DELETE =
+            """
+            DELETE FROM login WHERE login = :login IF account_id = :account
+            """;
+    private static final String SELECT =
+            """
+            SELECT login, account_id, password_hash, names, disabled FROM login
+            WHERE login = :login
+            """;
+    private static final String LIST =
+            """
+            SELECT login, account_id, password_hash, names, disabled FROM login
+            """;
+    private static final String LIST_RANGE =
+            """
+            SELECT login, account_id, password_hash, names, disabled FROM login
+            WHERE token(login) >= :first_token AND token(login) <= :last_token
+            """;
+
+    private static final int PAGE_ROWS = 500;
+
+    private final CqlClient client;
+    private final PreparedStatement insert;
+    private final PreparedStatement update;
+    private final PreparedStatement delete;
+    private final PreparedStatement select;
+    private final PreparedStatement list;
+    private final PreparedStatement listRange;
+
+    LoginTable(CqlClient client) {
+        this.client = client;
+        insert = client.prepare(INSERT);
+        update = client.prepare(UPDATE);
+        delete = client.prepare(DELETE);
+        select = client.prepare(SELECT);
+        list = client.prepare(LIST);
+        listRange = client.prepare(LIST_RANGE);
+    }
+
+    /** An account and the key of its row. */
+    record Keyed(LoginName key, DirectoryEntry entry) {
+        boolean has(LoginName name) {
+            return entry.login().equals(name) || entry.aliases().contains(name);
+        }
+    }
+
+    CasOutcome insert(Keyed row) {
+        return client.conditionally(
+                withNames(insert.bind(), row, "names", "disabled")
+                        .setString("login", row.key.value())
+                        .setUuid("account", row.entry.account().value())
+                        .setString("hash", row.entry.hash().phc()));
+    }
+
+    /** Replaces an account that is still the same. */
+    CasOutcome replace(Keyed old, DirectoryEntry entry) {
+        BoundStatement names =
+                withNames(update.bind(), new Keyed(old.key, entry), "names", "disabled");
+        return client.conditionally(
+                withNames(names, old, "old_names", "old_disabled")
+                        .setString("login", old.key.value())
+                        .setUuid("account", old.entry.account().value())
+                        .setString("hash", entry.hash().phc())
+                        .setString("old_hash", old.entry.hash().phc()));
+    }
+
+    /** Deletes a row if it belongs to this account. */
+    CasOutcome delete(Keyed row) {
+        return client.conditionally(
+                delete.bind()
+                        .setString("login", row.key.value())
+                        .setUuid("account", row.entry.account().value()));
+    }
+
+    Optional<Keyed> select(LoginName key, ConsistencyLevel level) {
+        return client.row(
+                        select.bind()
+                                .setString("login", key.value())
+                                .setConsistencyLevel(level)
+                                .setIdempotent(true))
+                .map(row -> new Keyed(key, entry(row)));
+    }
+
+    void forEach(Consumer<DirectoryEntry> visitor) {
+        client.scan(list.bind().setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row)));
+    }
+
+    void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
+        TokenRanges.select(slice, listRange, list)
+                .ifPresent(it ->
+                        client.scan(it.setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row))));
+    }
+
+    /**
+     * Sets both columns. The names are null if the key is the only name; the other column is null
+     * for an enabled account.
+     */
+    static BoundStatement withNames(
+            BoundStatement statement, Keyed row, String names, String disabled) {
+        boolean isPlain = row.entry.names().equals(Set.of(row.key));
+        BoundStatement named =
+                isPlain
+                        ? statement.setToNull(names)
+                        : statement.setList(names, names(row.entry), String.class);
+        return row.entry.isDisabled()
+                ? named.setBoolean(disabled, true)
+                : named.setToNull(disabled);
+    }
+
+    /** The login name, then the aliases in a fixed order, as the list is compared as a whole. */
+    private static List<String> names(DirectoryEntry entry) {
+        return Stream.concat(
+                        Stream.of(entry.login().value()),
+                        entry.aliases().stream().map(LoginName::value).sorted())
+                .toList();
+    }
+
+    /** Maps a row, also of other tables with the same column names. */
+    static DirectoryEntry entry(Row row) {
+        List<String> names = Columns.texts(row, "names");
+        return new DirectoryEntry(
+                new LoginName(names.isEmpty() ? Columns.text(row, "login") : names.getFirst()),
+                new AccountId(Columns.uuid(row, "account_id")),
+                new PasswordHash(Columns.text(row, "password_hash")),
+                names.stream().skip(1).map(LoginName::new).collect(Collectors.toSet()),
+                row.getBoolean("disabled"));
+    }
+}

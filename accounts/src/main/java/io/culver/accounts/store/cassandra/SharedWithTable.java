@@ -1,0 +1,100 @@
+package io.culver.accounts.store.cassandra;
+
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * Table {@code shared_with}: one partition per user, one row per account that shares mailboxes. All
+ * writes are conditional: who is in which group must not depend on clocks.
+ */
+final class SharedWithTable implements SharingRecords {
+    private static final String INSERT =
+            """
+            INSERT INTO shared_with (user_id, owner_id, owner_login) VALUES (:user, :owner, :login)
+            IF NOT EXISTS
+            """;
+    private static final String UPDATE =
+            """
+            UPDATE shared_with SET owner_login = :login WHERE user_id = :user AND owner_id = :owner
+            IF EXISTS
+            """;
+    private static final String SELECT =
+            """
+            SELECT user_id, owner_id, owner_login FROM shared_with
+            WHERE user_id IN :users PER PARTITION LIMIT :most
+            """;
+    private static final String DELETE =
+            """
+            DELETE FROM shared_with WHERE user_id = :user AND owner_id = :owner IF EXISTS
+            """;
+
+    private final CqlClient client;
+    private final PreparedStatement insert;
+    private final PreparedStatement update;
+    private final PreparedStatement select;
+    private final PreparedStatement delete;
+
+    SharedWithTable(CqlClient client) {
+        this.client = client;
+        insert = client.prepare(INSERT);
+        update = client.prepare(UPDATE);
+        select = client.prepare(SELECT);
+        delete = client.prepare(DELETE);
+    }
+
+    @Override
+    public List<Owner> owners(List<AccountId> users, int limit) {
+        List<UUID> ids = users.stream().map(AccountId::value).toList();
+        return client
+                .rows(
+                        select.bind()
+                                .setList("users", ids, UUID.class)
+                                .setInt("most", limit)
+                                .setIdempotent(true))
+                .stream()
+                .sorted(Comparator.comparingInt(row -> ids.indexOf(Columns.uuid(row, "user_id"))))
+                .map(row ->
+                        Owner.parse(
+                                new AccountId(Columns.uuid(row, "owner_id")),
+                                Columns.text(row, "owner_login")))
+                .toList();
+    }
+
+    @Override
+    public void put(AccountId user, Owner owner) {
+        if (!write(insert, user, owner)) {
+            var _ = write(update, user, owner);
+        }
+    }
+
+    private boolean write(PreparedStatement statement, AccountId user, Owner owner) {
+        return client.conditionally(
+                        statement
+                                .bind()
+                                .setUuid("user", user.value())
+                                .setUuid("owner", owner.account().value())
+                                .setString("login", owner.text()))
+                .isApplied();
+    }
+
+    @Override
+    public void delete(AccountId user, AccountId owner) {
+        var _ =
+                client.conditionally(
+                                delete.bind()
+                                        .setUuid("user", user.value())
+                                        .setUuid("owner", owner.value()))
+                        .isApplied();
+    }
+
+    @Override
+    public void deleteAll(AccountId user) {
+        owners(List.of(user), Integer.MAX_VALUE).forEach(it -> delete(user, it.account()));
+    }
+}

@@ -1,0 +1,119 @@
+package io.culver.accounts.store.memory;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Accounts in memory. */
+final class MemoryAccountDirectory implements AccountDirectory {
+    private final Lock lock = new ReentrantLock();
+
+    /** By each of their names. */
+    private final Map<LoginName, DirectoryEntry> entries = new HashMap<>();
+
+    private final Map<AccountId, Deletion> deletions = new HashMap<>();
+
+    private <T> T locked(Supplier<T> step) {
+        lock.lock();
+        try {
+            return step.get();
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    @Override
+    public boolean add(DirectoryEntry entry) {
+        return locked(() -> {
+            boolean isFree = entry.names().stream().noneMatch(entries::containsKey);
+            if (isFree) {
+                put(entry);
+            }
+            return isFree;
+        });
+    }
+
+    private void put(DirectoryEntry entry) {
+        entry.names().forEach(name -> entries.put(name, entry));
+    }
+
+    @Override
+    public Optional<DirectoryEntry> find(LoginName name) {
+        return locked(() -> Optional.ofNullable(entries.get(name)));
+    }
+
+    @Override
+    public Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
+        return locked(() -> {
+            if (!entry.equals(entries.get(entry.login()))) {
+                return Outcome.CHANGED;
+            }
+            if (next.names().stream()
+                    .anyMatch(it -> !entry.equals(entries.getOrDefault(it, entry)))) {
+                return Outcome.TAKEN;
+            }
+            entry.names().forEach(entries::remove);
+            put(next);
+            return Outcome.DONE;
+        });
+    }
+
+    @Override
+    public boolean delete(LoginName name, Instant time) {
+        return locked(() -> {
+            Optional<DirectoryEntry> found = find(name);
+            found.ifPresent(entry -> {
+                deletions.put(entry.account(), new Deletion(entry, time));
+                entry.names().forEach(entries::remove);
+            });
+            return found.isPresent();
+        });
+    }
+
+    @Override
+    public void forEach(Consumer<DirectoryEntry> visitor) {
+        locked(() -> new LinkedHashSet<>(entries.values())).forEach(visitor);
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
+        locked(() ->
+                        entries.values().stream()
+                                .filter(it -> slice.contains(it.account()))
+                                .distinct()
+                                .toList())
+                .forEach(visitor);
+    }
+
+    @Override
+    public void forEachDeletion(Consumer<Deletion> visitor) {
+        locked(() -> List.copyOf(deletions.values())).forEach(visitor);
+    }
+
+    @Override
+    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
+        forEachDeletion(it -> {
+            if (slice.contains(it.entry().account())) {
+                visitor.accept(it);
+            }
+        });
+    }
+
+    @Override
+    public void forgetDeletion(AccountId account) {
+        var _ = locked(() -> Optional.ofNullable(deletions.remove(account)));
+    }
+}

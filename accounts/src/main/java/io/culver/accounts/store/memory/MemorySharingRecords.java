@@ -1,0 +1,36 @@
+package io.culver.accounts.store.memory;
+
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Records of shared mailboxes in memory. */
+final class MemorySharingRecords implements SharingRecords {
+    private final Map<AccountId, TreeMap<String, Owner>> records = new HashMap<>();
+
+    @Override
+    public synchronized List<Owner> owners(List<AccountId> users, int limit) {
+        return users.stream()
+                .map(it -> records.getOrDefault(it, new TreeMap<>()).values())
+                .flatMap(all -> all.stream().limit(limit))
+                .toList();
+    }
+
+    @Override
+    public synchronized void put(AccountId user, Owner owner) {
+        records.computeIfAbsent(user, _ -> new TreeMap<>()).put(owner.account().toString(), owner);
+    }
+
+    @Override
+    public synchronized void delete(AccountId user, AccountId owner) {
+        records.getOrDefault(user, new TreeMap<>()).remove(owner.toString());
+    }
+
+    @Override
+    public synchronized void deleteAll(AccountId user) {
+        records.remove(user);
+    }
+}

@@ -1,0 +1,95 @@
+package io.culver.accounts.directory;
+
+import io.culver.accounts.credential.FurtherCredentials;
+import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.login.ScramLogins;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.model.DataSize;
+import io.culver.model.LoginName;
+import io.culver.model.login.Credential;
+import io.culver.model.login.Identity;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
+import io.culver.testkit.ManualClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+
+/** Accounts in memory, and logins to them. */
+public final class DirectoryRig implements AutoCloseable {
+    static final NameForms FORMS = new NameForms("default.example");
+
+    final AccountStore plainStore = MemoryAccountStore.open();
+    public final AccountStore store =
+            new AccountStore(
+                    new EquivalentNames(plainStore.directory(), FORMS),
+                    plainStore.credentials(),
+                    plainStore.logins(),
+                    plainStore.grants(),
+                    plainStore.sharing());
+    public final Passwords passwords;
+    public final Accounts accounts;
+    public final ManualClock clock = new ManualClock();
+    public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    public final FurtherCredentials further;
+    public final ScramLogins scram;
+
+    /** Accounts, each with a credential that was revoked. */
+    public final List<String> revoked = new ArrayList<>();
+
+    private final Authenticator authenticator;
+
+    public DirectoryRig(IdentitySources sources) {
+        var random = new Random(1);
+        passwords = new Passwords(clock, random, DataSize.ofKibibytes(8), 1, meters);
+        accounts = new Accounts(store, new MemoryMail(clock), passwords, clock, random);
+        further =
+                FurtherCredentials.in(
+                        store.credentials(),
+                        Runnable::run,
+                        (account, credential) -> revoked.add(account + " " + credential),
+                        clock,
+                        random);
+        scram = newNode(1);
+        authenticator =
+                new Authenticator(
+                        store.directory(),
+                        passwords,
+                        further,
+                        scram,
+                        sources,
+                        accounts,
+                        (_, _) -> 0);
+    }
+
+    /** Logins by SCRAM at another node with the same store. */
+    public ScramLogins newNode(int seed) {
+        return new ScramLogins(
+                true, store.directory(), passwords, further.stored(), clock, new Random(seed));
+    }
+
+    public Identity logIn(Credential credential) {
+        return logIn(credential, Optional.empty());
+    }
+
+    public Identity logIn(Credential credential, Optional<LoginName> actingFor) {
+        return logIn(credential, actingFor, InetAddress.getLoopbackAddress());
+    }
+
+    public Identity logIn(
+            Credential credential, Optional<LoginName> actingFor, InetAddress address) {
+        var client = new LoginClient(address, "PLAIN", "TLSv1.3", "");
+        return authenticator.authenticate(new LoginRequest(credential, actingFor, client));
+    }
+
+    @Override
+    public void close() {
+        passwords.close();
+    }
+}

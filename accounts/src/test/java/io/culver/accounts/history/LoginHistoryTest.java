@@ -1,0 +1,247 @@
+package io.culver.accounts.history;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.model.login.Credential;
+import io.culver.model.login.Identity;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
+import io.culver.model.login.PastLogins;
+import io.culver.testkit.ManualClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class LoginHistoryTest {
+    private static final LoginName ADA = new LoginName("ada");
+    private static final AccountId ACCOUNT = new AccountId(new UUID(0, 1));
+    private static final LoginClient PHONE = client(1, "Phone");
+    private static final LoginClient LAPTOP = client(2, "Laptop");
+
+    private final ManualClock clock = new ManualClock();
+    private final Instant start = clock.instant();
+    private final AccountStore store = MemoryAccountStore.open();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final List<Runnable> writes = new ArrayList<>();
+    private final LoginHistory history =
+            new LoginHistory(
+                    store, writes::add, clock, new Random(1), LoginHistoryTest::country, meters);
+
+    /** Some addresses have no country. */
+    private static Optional<String> country(InetAddress address) {
+        return switch (address.getAddress()[0]) {
+            case (byte) 192 -> Optional.of("DE");
+            case (byte) 198 -> Optional.of("FR");
+            default -> Optional.empty();
+        };
+    }
+
+    private static LoginClient client(int host, String program) {
+        return new LoginClient(
+                InetAddress.ofLiteral("192.0.2." + host), "PLAIN", "TLSv1.3", program);
+    }
+
+    @BeforeEach
+    void addAccount() {
+        store.directory().add(new DirectoryEntry(ADA, ACCOUNT, new PasswordHash("$x$")));
+    }
+
+    private static LoginRequest request(LoginName user, LoginClient client) {
+        var password = new Credential.Password(user, Secret.of("secret"));
+        return new LoginRequest(password, Optional.empty(), client);
+    }
+
+    private void logIn(LoginClient client) {
+        var identity = new Identity(ACCOUNT, ADA, Identity.PASSWORD);
+        assertEquals(identity, history.record(request(ADA, client), _ -> identity));
+    }
+
+    private void fail(LoginName user, LoginClient client, MailError error) {
+        assertThrows(
+                MailException.class,
+                () ->
+                        history.record(
+                                request(user, client),
+                                _ -> {
+                                    throw new MailException(error, "Wrong password");
+                                }));
+    }
+
+    private void write() {
+        writes.forEach(Runnable::run);
+        writes.clear();
+    }
+
+    private static PastLogins logins(LoginClient client, Instant first, Instant last, int count) {
+        return new PastLogins(client, Identity.PASSWORD, "", first, last, count);
+    }
+
+    @Test
+    void recordsEachClientAndFailure() {
+        logIn(PHONE);
+        clock.advance(Duration.ofMinutes(1));
+        fail(ADA, LAPTOP, MailError.AUTHENTICATION_FAILED);
+        write();
+
+        Instant now = clock.instant();
+        assertEquals(
+                List.of(
+                        new PastLogins(LAPTOP, "", "Wrong password", now, now, 1),
+                        logins(PHONE, start, start, 1)),
+                history.list(ACCOUNT));
+        assertEquals(Map.of(ACCOUNT, start), store.logins().lastOf(List.of(ACCOUNT)));
+    }
+
+    @Test
+    void recordsNeitherUnknownUsersNorOutages() {
+        fail(new LoginName("bob"), PHONE, MailError.AUTHENTICATION_FAILED);
+        fail(ADA, PHONE, MailError.UNAVAILABLE);
+        write();
+        assertEquals(List.of(), history.list(ACCOUNT));
+    }
+
+    @Test
+    void writesRepeatedLoginsTogether() {
+        for (int i = 0; i < 50; i++) {
+            logIn(PHONE);
+            clock.advance(Duration.ofMinutes(1));
+        }
+        assertEquals(1, writes.size());
+        write();
+        assertEquals(List.of(logins(PHONE, start, start, 1)), history.list(ACCOUNT));
+
+        clock.advance(LoginHistoryLimits.LOGINS_COUNTED);
+        history.writeCounted();
+        assertEquals(1, writes.size());
+        write();
+        Instant last = start.plus(Duration.ofMinutes(49));
+        assertEquals(List.of(logins(PHONE, start, last, 50)), history.list(ACCOUNT));
+
+        logIn(PHONE);
+        assertEquals(0, writes.size());
+        clock.advance(LoginHistoryLimits.LOGINS_COUNTED);
+        history.writeCounted();
+        assertEquals(1, writes.size());
+    }
+
+    @Test
+    void losesNothingWhenTheNodeStops() {
+        logIn(PHONE);
+        logIn(PHONE);
+        history.flush();
+        write();
+        assertEquals(List.of(logins(PHONE, start, start, 2)), history.list(ACCOUNT));
+    }
+
+    @Test
+    void keepsAnEntryADayForNinetyDays() {
+        for (int day = 0; day < 100; day++) {
+            logIn(PHONE);
+            write();
+            clock.advance(Duration.ofDays(1));
+        }
+        List<PastLogins> logins = history.list(ACCOUNT);
+        assertEquals(91, logins.size());
+        assertEquals(clock.instant().minus(Duration.ofDays(1)), logins.getFirst().last());
+        assertEquals(clock.instant().minus(Duration.ofDays(91)), logins.getLast().last());
+    }
+
+    /** The longest entries that clients can cause still fit. */
+    @Test
+    void hasABoundForGuessesAndOneForLogins() {
+        for (int i = 0; i < 200; i++) {
+            var address = InetAddress.ofLiteral("2001:db8::" + Integer.toHexString(i));
+            String program = "\u20ac".repeat(1_000);
+            var client = new LoginClient(address, "SCRAM-SHA-256-PLUS", "TLSv1.3", program);
+            logIn(client);
+            fail(ADA, client, MailError.AUTHENTICATION_FAILED);
+            write();
+        }
+        List<PastLogins> logins = history.list(ACCOUNT);
+        assertEquals(
+                LoginHistoryLimits.PAST_LOGINS + LoginHistoryLimits.PAST_FAILURES, logins.size());
+        assertEquals(
+                LoginHistoryLimits.PAST_LOGINS,
+                logins.stream().filter(PastLogins::isSuccess).count());
+    }
+
+    @Test
+    void aStrangersLoginAfterManyGuessesIsAnAlarm() {
+        logIn(PHONE);
+        for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
+            fail(ADA, PHONE, MailError.AUTHENTICATION_FAILED);
+            fail(ADA, stranger(i), MailError.AUTHENTICATION_FAILED);
+        }
+        history.flush();
+        write();
+
+        logIn(LAPTOP); // in the network of the phone
+        write();
+        assertEquals(0, alarms("login-after-guesses"));
+
+        logIn(stranger(99));
+        write();
+        assertEquals(1, alarms("login-after-guesses"));
+    }
+
+    /** A phone with an old password fails again and again, until its user corrects it. */
+    @Test
+    void aCorrectedPasswordIsNoAlarm() {
+        logIn(PHONE);
+        for (int i = 0; i < 100; i++) {
+            fail(ADA, PHONE, MailError.AUTHENTICATION_FAILED);
+        }
+        history.flush();
+        write();
+        logIn(LAPTOP);
+        logIn(stranger(1));
+        write();
+        assertEquals(0, alarms("login-after-guesses"));
+    }
+
+    @Test
+    void aNewCountryIsAnAlarm() {
+        var unknown = new LoginClient(InetAddress.ofLiteral("203.0.113.1"), "PLAIN", "", "");
+        logIn(unknown);
+        write();
+        logIn(PHONE);
+        write();
+        assertEquals(0, alarms("new-country"));
+
+        logIn(stranger(1));
+        write();
+        logIn(stranger(2));
+        write();
+        assertEquals(1, alarms("new-country"));
+    }
+
+    private static LoginClient stranger(int network) {
+        var address = InetAddress.ofLiteral("198.51." + network + ".1");
+        return new LoginClient(address, "PLAIN", "TLSv1.3", "");
+    }
+
+    private double alarms(String name) {
+        var counter = meters.find("culver_alarms_total").tag("alarm", name).counter();
+        return counter == null ? 0 : counter.count();
+    }
+}

@@ -1,0 +1,136 @@
+package io.culver.accounts.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.SessionEnd;
+import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.login.Identity;
+import io.culver.testkit.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** A grant is renewed while the credential of the login is valid. */
+class GrantsTest {
+    private static final String FRONT_END = "front-end-1";
+    private static final Identity USER =
+            new Identity(
+                    new AccountId(new UUID(1, 2)),
+                    new LoginName("ada"),
+                    Identity.TOKEN,
+                    Optional.empty());
+
+    private final ManualClock clock = new ManualClock();
+    private final GrantRecords records = MemoryAccountStore.open().grants();
+    private final Grants grants = new Grants(records, clock, new Random(1));
+
+    @Test
+    void endsWithTheCredential() {
+        var identity =
+                new Identity(
+                        new AccountId(new UUID(1, 2)),
+                        new LoginName("ada"),
+                        Identity.TOKEN,
+                        Optional.of(clock.instant().plus(Duration.ofMinutes(10))));
+        Octets first =
+                grants.issue(
+                        identity,
+                        EnumSet.allOf(Right.class),
+                        clock.instant(),
+                        "session",
+                        FRONT_END);
+        clock.advance(Duration.ofMinutes(9));
+        Octets second = renew(first).orElseThrow();
+        assertEquals(identity, grants.check(second, FRONT_END).identity());
+
+        clock.advance(Duration.ofMinutes(1));
+        assertTrue(renew(second).isEmpty());
+    }
+
+    /** Several nodes may make a key at the same time, when the last one is a day old. */
+    @Test
+    void isValidAtOnceAtNodesThatHaveJustReadTheKeys() {
+        var other = new Grants(records, clock, new Random(2));
+        var stranger = new Grants(MemoryAccountStore.open().grants(), clock, new Random(3));
+
+        assertThrows(MailException.class, () -> other.check(issue(stranger), FRONT_END));
+
+        assertEquals(USER, other.check(issue(grants), FRONT_END).identity());
+    }
+
+    /** Sessions at four front ends, which began a minute apart. */
+    @Test
+    void oneReadServesAllSessionsOfAnAccountAndDelaysNoEnd() {
+        List<Octets> tokens = new ArrayList<>();
+        for (int i = 0; i < 4; i++) {
+            tokens.add(issue(grants));
+            clock.advance(Duration.ofMinutes(1));
+        }
+        clock.advance(Duration.ofMinutes(1));
+        Instant read = clock.instant();
+
+        for (int i = 0; i < 4; i++) {
+            Grants.Renewed next =
+                    grants.renew(List.of(tokens.get(i)), FRONT_END).getFirst().orElseThrow();
+            assertEquals(Duration.ofMinutes(5 - i), next.due());
+            assertEquals(read.plus(Grants.VALIDITY), grants.check(next.token(), FRONT_END).end());
+            tokens.set(i, next.token());
+            clock.advance(Duration.ofMinutes(1));
+        }
+        new Grants(records, clock, new Random(2)).end(USER.account(), SessionEnd.ALL);
+
+        tokens.forEach(it -> assertTrue(renew(it).isEmpty()));
+    }
+
+    @Test
+    void otherNodesReadAReminderUnlessItWasChanged() {
+        Octets credential = Octets.wrap(new byte[32]);
+        byte[] reminder = grants.reminders().seal(credential).toArray();
+        Reminders other = new Grants(records, clock, new Random(2)).reminders();
+
+        assertEquals(Optional.of(credential), other.open(Octets.wrap(reminder.clone())));
+        reminder[20]++;
+        assertEquals(Optional.empty(), other.open(Octets.wrap(reminder)));
+    }
+
+    @Test
+    void endsWithTheAccountThatActs() {
+        var acting =
+                new Identity(
+                        new AccountId(new UUID(3, 4)), new LoginName("backup"), Identity.PASSWORD);
+        Octets token =
+                grants.issue(
+                        acting.actingFor(USER),
+                        EnumSet.allOf(Right.class),
+                        clock.instant(),
+                        "session",
+                        FRONT_END);
+        Octets second = renew(token).orElseThrow();
+
+        grants.end(acting.account(), SessionEnd.ALL);
+
+        assertTrue(renew(second).isEmpty());
+    }
+
+    private Octets issue(Grants node) {
+        return node.issue(USER, EnumSet.allOf(Right.class), clock.instant(), "session", FRONT_END);
+    }
+
+    private Optional<Octets> renew(Octets token) {
+        return grants.renew(List.of(token), FRONT_END).getFirst().map(Grants.Renewed::token);
+    }
+}

@@ -1,0 +1,37 @@
+package io.culver.imap.host;
+
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.Store;
+
+/** Copies of a store with another port, such as one that injects faults. */
+public final class ReplacedPort {
+    private ReplacedPort() {}
+
+    public static Store in(Store store, AccountLog log) {
+        return copy(store, log, store.messages(), store.blobs());
+    }
+
+    public static Store in(Store store, MessageStore messages) {
+        return copy(store, store.accountLog(), messages, store.blobs());
+    }
+
+    public static Store in(Store store, BlobStore blobs) {
+        return copy(store, store.accountLog(), store.messages(), blobs);
+    }
+
+    private static Store copy(Store store, AccountLog log, MessageStore messages, BlobStore blobs) {
+        return new Store(
+                log,
+                store.snapshots(),
+                messages,
+                blobs,
+                store.indexManifests(),
+                store.retentions(),
+                store.accounts(),
+                store.backup(),
+                store.lostChanges(),
+                store.onClose());
+    }
+}

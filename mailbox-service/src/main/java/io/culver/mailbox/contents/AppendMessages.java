@@ -1,0 +1,142 @@
+package io.culver.mailbox.contents;
+
+import io.culver.mailbox.domain.Answer;
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.Permissions;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwner;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.model.AccountId;
+import io.culver.model.AccountUse;
+import io.culver.model.Actor;
+import io.culver.model.AppendResult;
+import io.culver.model.Attempt;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
+import io.culver.model.OpId;
+import io.culver.model.Right;
+import io.culver.model.Uid;
+import io.culver.model.sieve.FilteredAccount;
+import java.time.Clock;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.random.RandomGenerator;
+
+/**
+ * APPEND and REPLACE: uploads contents and then adds the messages to a mailbox in one change. RFC
+ * 9051 §6.3.12, RFC 8508
+ */
+public final class AppendMessages {
+    private final AccountOwners owners;
+    private final Upload.Services services;
+    private final Clock clock;
+
+    /**
+     * Uploads contents to this store.
+     *
+     * @param threads write contents in parallel
+     */
+    public AppendMessages(
+            AccountOwners owners,
+            Store store,
+            NewMailNotices notifier,
+            Clock clock,
+            RandomGenerator random,
+            Executor threads) {
+        this.owners = owners;
+        this.clock = clock;
+        services = new Upload.Services(owners, store, notifier, clock, random, threads);
+    }
+
+    /** Begins an APPEND of the account's own user. */
+    public Upload begin(AccountId account, Attempt attempt, MailboxName mailbox) {
+        return begin(AccountUse.own(account), attempt, mailbox);
+    }
+
+    /** Begins an APPEND. Fails with {@code NO_SUCH_TARGET} if the mailbox does not exist. */
+    public Upload begin(AccountUse use, Attempt attempt, MailboxName mailbox) {
+        return begin(
+                use,
+                attempt,
+                mailbox,
+                (all, digest) -> new Request.AppendMessages(mailbox, all, digest));
+    }
+
+    /**
+     * Begins the delivery of mail that came for an address with a detail. It goes to the mailbox
+     * whose name is the detail, or else to {@code otherwise}.
+     */
+    public Upload beginDelivery(
+            AccountId account, Attempt attempt, String detail, MailboxName otherwise) {
+        AccountOwner owner = owners.owner(account);
+        MailboxName mailbox =
+                DetailMailbox.find(owner.cachedOutline(), detail)
+                        .or(() -> DetailMailbox.find(owner.currentOutline(), detail))
+                        .orElse(otherwise);
+        return begin(account, attempt, mailbox);
+    }
+
+    /**
+     * What filters mail that came for an address with this detail; empty without an active script.
+     * A script that was changed at another node may be missing for a moment.
+     */
+    public Optional<FilteredAccount> filter(AccountId account, String detail) {
+        return ActiveFilter.of(owners.owner(account).cachedOutline(), detail, clock.instant());
+    }
+
+    /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */
+    public Upload beginReplace(
+            AccountUse use, Attempt attempt, MailboxId mailbox, Uid uid, MailboxName target) {
+        return begin(
+                use,
+                attempt,
+                target,
+                (all, digest) ->
+                        new Request.ReplaceMessage(mailbox, uid, target, single(all), digest));
+    }
+
+    /**
+     * Settles the outcome of an append whose caller got no response. Empty if it was not done; it
+     * can then never succeed, as its operation id is used up for another change. Fails with {@code
+     * INVALID} if the id named another operation; {@code OUTCOME_UNKNOWN} if the account may have
+     * forgotten it.
+     */
+    public Optional<AppendResult> settle(AccountUse use, OpId op) {
+        AccountOwner owner = owners.owner(use.account());
+        if (use.actor() instanceof Actor.Guest) {
+            new Permissions(owner.current(), use.actor()).requireAnywhere(Right.INSERT);
+        }
+        Attempt attempt = new Attempt(op, true);
+        Answer answer = owner.execute(attempt, new Request.ReserveEmailIds(1));
+        if (answer instanceof Answer.Reserved) {
+            return Optional.empty();
+        }
+        if (answer instanceof Answer.Appended(var result)) {
+            return Optional.of(result);
+        }
+        throw new MailException(MailError.INVALID, "The operation id is not that of an append");
+    }
+
+    private static NewMessage single(List<NewMessage> messages) {
+        if (messages.size() > 1) {
+            throw new MailException(MailError.INVALID, "REPLACE takes a single message");
+        }
+        return messages.getFirst();
+    }
+
+    private Upload begin(
+            AccountUse use, Attempt attempt, MailboxName mailbox, Upload.RequestFactory request) {
+        AccountOwner owner = owners.owner(use.account());
+        try {
+            new Permissions(owner.cachedOutline(), use.actor()).requireTarget(mailbox);
+        } catch (MailException _) {
+            new Permissions(owner.currentOutline(), use.actor()).requireTarget(mailbox);
+        }
+        return new Upload(services, use, attempt, request);
+    }
+}

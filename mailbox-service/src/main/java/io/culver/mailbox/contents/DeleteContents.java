@@ -1,0 +1,121 @@
+package io.culver.mailbox.contents;
+
+import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.ingest.ContentBlob;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.ContentDeleter;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.model.AccountId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.MailException;
+import io.culver.model.MessageMeta;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes contents. The octets are deleted before the metadata that names them, so that an
+ * interrupted deletion can be repeated.
+ */
+public final class DeleteContents implements ContentDeleter {
+    private static final Logger log = LoggerFactory.getLogger(DeleteContents.class);
+
+    private final MessageStore metas;
+    private final BlobStore blobs;
+
+    public DeleteContents(MessageStore metas, BlobStore blobs) {
+        this.metas = metas;
+        this.blobs = blobs;
+    }
+
+    /**
+     * Keeps contents with damaged metadata, which lacks the number of chunks. An operator must
+     * examine them.
+     */
+    @Override
+    public int delete(AccountId account, List<EmailId> emails) {
+        int deleted = 0;
+        for (int from = 0; from < emails.size(); ) {
+            MetaPage page = metas.get(account, emails.subList(from, emails.size()));
+            for (var found : page.found().entrySet()) {
+                if (delete(account, found.getKey(), found.getValue())) {
+                    deleted++;
+                } else {
+                    logKept(account, found.getKey());
+                }
+            }
+            from += page.covered();
+        }
+        return deleted;
+    }
+
+    private static void logKept(AccountId account, EmailId email) {
+        log.atWarn()
+                .addKeyValue("account", account)
+                .addKeyValue("email", email)
+                .log("Content not deleted, as its metadata is damaged");
+    }
+
+    /**
+     * Deletes one chunk each: larger contents have metadata before their first chunk is written.
+     */
+    @Override
+    public void deleteWithoutMeta(AccountId account, List<EmailId> emails) {
+        emails.forEach(it -> blobs.delete(ContentBlob.of(account, it), 1));
+    }
+
+    @Override
+    public int deleteAll(AccountId account, List<EmailId> emails) {
+        Set<EmailId> withoutMeta = new HashSet<>(emails);
+        for (int from = 0; from < emails.size(); ) {
+            MetaPage page = metas.get(account, emails.subList(from, emails.size()));
+            Set<EmailId> damaged = new HashSet<>(page.damaged());
+            page.found()
+                    .forEach((email, meta) -> {
+                        if (!delete(account, email, meta)) {
+                            damaged.add(email);
+                        }
+                    });
+            damaged.forEach(email -> deleteDamaged(account, email));
+            withoutMeta.removeAll(page.found().keySet());
+            withoutMeta.removeAll(page.damaged());
+            from += page.covered();
+        }
+        deleteWithoutMeta(account, List.copyOf(withoutMeta));
+        return emails.size() - withoutMeta.size();
+    }
+
+    /** Deletes as many chunks as a message can have, as only the metadata had their number. */
+    private void deleteDamaged(AccountId account, EmailId email) {
+        blobs.delete(ContentBlob.of(account, email), chunks(MailboxLimits.MESSAGE_SIZE));
+        metas.delete(account, email);
+    }
+
+    @Override
+    public boolean isAny(AccountId account, List<EmailId> emails) {
+        MetaPage page = metas.get(account, emails);
+        return !page.found().isEmpty() || !page.damaged().isEmpty();
+    }
+
+    /** Returns false if the metadata cannot be decoded. */
+    private boolean delete(AccountId account, EmailId email, StoredMeta stored) {
+        MessageMeta meta;
+        try {
+            meta = stored.decode();
+        } catch (MailException _) {
+            return false;
+        }
+        blobs.delete(meta.blob(), chunks(meta.size()));
+        metas.delete(account, email);
+        return true;
+    }
+
+    private static int chunks(DataSize size) {
+        return Math.toIntExact(Math.ceilDiv(size.octets(), MailboxLimits.CHUNK_OCTETS));
+    }
+}

@@ -1,0 +1,78 @@
+package io.culver.mailbox.limits;
+
+import java.time.Duration;
+
+/** The bounds of the retained past, of restoring and of sweeping, with their reasons. */
+public final class RetentionLimits {
+    /** Checkpoints that are retained: the more there are, the fewer entries a restore replays. */
+    public static final int BASES = 14;
+
+    /** Archives of this size are not merged any more: a quarter of the largest object. */
+    public static final long ARCHIVE_OCTETS = 4 << 20;
+
+    /**
+     * Above this number of archives, adjacent small ones are merged: every checkpoint lists them
+     * all.
+     */
+    public static final int SMALL_ARCHIVES = 64;
+
+    /** Archives that are merged into one: so an entry is rewritten about twice in all. */
+    public static final int MERGED_ARCHIVES = 8;
+
+    /** Archives of an account. With more changes, less than the retention period is kept. */
+    public static final int ARCHIVES = 1024;
+
+    /** Contents younger than this are never swept, as an APPEND may still be under way. */
+    public static final Duration LEAST_AGE = Duration.ofDays(2);
+
+    /** Time between the end of the retention and sweeping: twice what nodes' clocks may differ. */
+    public static final Duration SWEEP_DELAY = Duration.ofHours(1);
+
+    /** How long restoring may take. */
+    public static final Duration RESTORE_TIME = Duration.ofMinutes(20);
+
+    /** Messages that one log entry restores: with usual flags, about 100 KiB. */
+    public static final int RESTORED_AT_ONCE = 2_000;
+
+    /** Messages that one call restores: about 200 octets of heap each. */
+    public static final int UNDELETED_MESSAGES = 200_000;
+
+    /** Contents deleted during one checkpoint; the next ones delete the rest. */
+    public static final int SWEPT_CONTENTS = 20_000;
+
+    /** How long one checkpoint may delete contents: a node that stops waits for it. */
+    public static final Duration SWEEP_TIME = Duration.ofSeconds(5);
+
+    /** Contents deleted in one batch: their metadata is read at once. */
+    public static final int SWEPT_AT_ONCE = 500;
+
+    /**
+     * Unused ids after which a deleted account with a damaged log is taken to have no more
+     * contents.
+     */
+    public static final int UNUSED_EMAIL_IDS = 1 << 20;
+
+    /** Time between the start of a node and its first round of sweeping. */
+    public static final Duration SWEEP_START = Duration.ofMinutes(5);
+
+    /**
+     * Time between two slices of the directory, the same on all nodes. A round takes 5 hours and 41
+     * minutes, which does not divide a day: a node that runs at the same hours each day reaches
+     * other slices.
+     */
+    public static final Duration SWEEP_STEP = Duration.ofSeconds(20);
+
+    /** Past slices that a node sweeps when it starts or takes over: those of 20 minutes. */
+    public static final int SWEEP_CATCH_UP = 60;
+
+    /** How long another node may take to load and sweep an account. */
+    public static final Duration SWEEP_CALL = Duration.ofMinutes(2);
+
+    /** Accounts that a node counts before it estimates the size of its share. */
+    public static final int SWEEP_SAMPLE = 5_000;
+
+    /** Accounts after which a round of sweeping logs its progress. */
+    public static final int SWEEP_REPORT = 10_000;
+
+    private RetentionLimits() {}
+}

@@ -1,0 +1,68 @@
+package io.culver.mailbox.peer;
+
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.model.admission.HeldLogins;
+import java.util.List;
+
+/** The other nodes of the mailbox service. */
+public interface Peers {
+    /** Without other nodes. */
+    Peers NONE =
+            new Peers() {
+                @Override
+                public boolean belongsElsewhere(AccountId account) {
+                    return false;
+                }
+
+                @Override
+                public void announce(AccountId account, ModSeq seq) {}
+
+                @Override
+                public boolean sweep(AccountId account) {
+                    throw new IllegalStateException("there is no other node");
+                }
+
+                @Override
+                public void onMove(Runnable listener) {}
+
+                @Override
+                public List<HeldLogins.Register> heldLogins() {
+                    return List.of();
+                }
+            };
+
+    /** Whether the account belongs to another node. Returns immediately. */
+    boolean belongsElsewhere(AccountId account);
+
+    /** Whether front ends may watch the account at another node, as they do while it moves. */
+    default boolean mayBeWatchedElsewhere(AccountId account) {
+        return belongsElsewhere(account);
+    }
+
+    /**
+     * Notifies the account's node of a change that this node made. Fails with {@code UNAVAILABLE}
+     * if it cannot be reached.
+     */
+    void announce(AccountId account, ModSeq seq);
+
+    /** What this node sweeps now. May call other nodes; for one thread at a time. */
+    default SweepShare sweepShare() {
+        return SweepShare.ALL;
+    }
+
+    /**
+     * Has an account that belongs elsewhere swept by its node, which may have it in memory. Returns
+     * false if nothing was due. Fails with {@code UNAVAILABLE} if that node cannot be reached.
+     */
+    boolean sweep(AccountId account);
+
+    /** Registers a listener that is called whenever the set of nodes changes. */
+    void onMove(Runnable listener);
+
+    /**
+     * The login attempts that each other node holds back. Using them fails with {@code UNAVAILABLE}
+     * if the node cannot be reached.
+     */
+    List<HeldLogins.Register> heldLogins();
+}

@@ -1,0 +1,5 @@
+/** The port to the other mailbox nodes. */
+@NullMarked
+package io.culver.mailbox.peer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,287 @@
+package io.culver.mailbox.search;
+
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.domain.TextMatches;
+import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.Store;
+import io.culver.mime.text.AttachedDocuments;
+import io.culver.mime.text.FoldedMail;
+import io.culver.mime.text.MailText;
+import io.culver.mime.text.SparseMessage;
+import io.culver.mime.text.TextExtractor;
+import io.culver.mime.text.TextSpans;
+import io.culver.model.AccountId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MessageMeta;
+import io.culver.model.Octets;
+import io.culver.model.SearchCriteria;
+import io.culver.model.Span;
+import java.io.ByteArrayOutputStream;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
+/**
+ * Searches messages for texts without an index, by reading them. The result equals that of the
+ * index; if it cannot, the scan is refused. Of a damaged message, both have only what can still be
+ * read. RFC 9051 §6.4.4
+ */
+public final class TextScan {
+    private static final Budget SCAN =
+            new Budget(
+                    TextSearchLimits.SCAN_OCTETS,
+                    TextSearchLimits.SCAN_TIME,
+                    MailboxLimit.SCAN_TIME);
+
+    private final Store store;
+    private final DamagedContents damages;
+    private final int messagesMax;
+    private final Clock clock;
+    private final BooleanSupplier isCallerGone;
+    private final Semaphore turns = new Semaphore(TextSearchLimits.SCANS_AT_ONCE, true);
+
+    /**
+     * Scans messages in this store.
+     *
+     * @param messagesMax the most messages that one search may scan
+     * @param isCallerGone whether the caller of this thread has cancelled its call
+     */
+    public TextScan(
+            Store store,
+            DamagedContents damages,
+            int messagesMax,
+            Clock clock,
+            BooleanSupplier isCallerGone) {
+        this.store = store;
+        this.damages = damages;
+        this.messagesMax = messagesMax;
+        this.clock = clock;
+        this.isCallerGone = isCallerGone;
+    }
+
+    /** Receives the texts of messages. */
+    interface Visitor {
+        /**
+         * Called with each message.
+         *
+         * @param hasDocuments whether the message has attached documents, whose text is not in
+         *     {@code text}: only the search service reads them
+         */
+        void visit(EmailId email, MailText text, boolean hasDocuments);
+    }
+
+    /**
+     * What one reading may cost.
+     *
+     * @param time including the wait for its turn
+     * @param exceeded the refusal if it takes longer
+     */
+    record Budget(DataSize octets, Duration time, MailboxLimit exceeded) {}
+
+    /**
+     * Whether these criteria can be answered by scanning this many messages. Fuzzy criteria and
+     * those by casemap cannot.
+     */
+    boolean canScan(List<SearchCriteria> texts, long messages) {
+        return messages <= messagesMax
+                && texts.stream().allMatch(SearchCriteria.OfText.class::isInstance);
+    }
+
+    /**
+     * For each text the contents that contain it. Fails with {@code UNAVAILABLE} if the scan is too
+     * expensive or would have to read attached documents, which only the search service can.
+     */
+    public List<TextMatches> scan(
+            AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
+        if (!canScan(texts, emails.size())) {
+            throw MailboxLimit.SCANNED_MESSAGES.refusal();
+        }
+        List<SearchCriteria.OfText> wanted =
+                texts.stream().map(SearchCriteria.OfText.class::cast).toList();
+        List<Roaring64NavigableMap> found =
+                wanted.stream().map(_ -> new Roaring64NavigableMap()).toList();
+        read(
+                account,
+                emails,
+                wanted,
+                SCAN,
+                (email, text, hasDocuments) -> {
+                    FoldedMail mail = FoldedMail.of(text);
+                    for (int i = 0; i < wanted.size(); i++) {
+                        if (mail.contains(wanted.get(i))) {
+                            found.get(i).addLong(email.value());
+                        } else if (hasDocuments && !isAboutHeader(wanted.get(i))) {
+                            throw unavailable("Only the search service reads documents");
+                        }
+                    }
+                });
+        return found.stream().map(TextMatches::unscored).toList();
+    }
+
+    /** The time by which a search that begins now must have compared its messages. */
+    Instant deadline() {
+        return clock.instant().plus(TextSearchLimits.COMPARED_TIME);
+    }
+
+    /** The time until a deadline; negative if it has passed. */
+    Duration until(Instant deadline) {
+        return Duration.between(clock.instant(), deadline);
+    }
+
+    /** Whether a criterion needs nothing but the header of a message. */
+    static boolean isAboutHeader(SearchCriteria.OfText wanted) {
+        return wanted instanceof SearchCriteria.Header;
+    }
+
+    /** Reads what these criteria need of the messages. */
+    void read(
+            AccountId account,
+            List<EmailId> emails,
+            List<SearchCriteria.OfText> wanted,
+            Budget budget,
+            Visitor visitor) {
+        boolean isHeader = wanted.stream().allMatch(TextScan::isAboutHeader);
+        var reading =
+                new Reading(
+                        account, isHeader, budget, clock.instant().plus(budget.time()), visitor);
+        boolean isTurn = false;
+        try {
+            isTurn = turns.tryAcquire(budget.time().toMillis(), TimeUnit.MILLISECONDS);
+            if (!isTurn) {
+                throw MailboxLimit.SCANS_AT_ONCE.refusal();
+            }
+            reading.readAll(emails);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable("Interrupted while waiting");
+        } finally {
+            if (isTurn) {
+                turns.release();
+            }
+        }
+    }
+
+    private static MailException unavailable(String why) {
+        return new MailException(MailError.UNAVAILABLE, why);
+    }
+
+    /** One search and its remaining budget. */
+    private final class Reading {
+        private final AccountId account;
+        private final boolean isHeader;
+        private final Budget budget;
+        private final Instant end;
+        private final Visitor visitor;
+        private final BlobReader reader;
+        private long octetsLeft;
+
+        /**
+         * @param isHeader whether the headers of the messages are enough
+         */
+        Reading(AccountId account, boolean isHeader, Budget budget, Instant end, Visitor visitor) {
+            this.account = account;
+            this.isHeader = isHeader;
+            this.budget = budget;
+            this.end = end;
+            this.visitor = visitor;
+            this.octetsLeft = budget.octets().octets();
+            reader = new BlobReader(store.blobs(), account);
+        }
+
+        void readAll(List<EmailId> emails) {
+            for (int first = 0; first < emails.size(); ) {
+                List<EmailId> batch =
+                        emails.subList(
+                                first,
+                                Math.min(first + MailboxLimits.METAS_PER_READ, emails.size()));
+                MetaPage page = store.messages().get(account, batch);
+                page.damaged().forEach(email -> damages.report(account, email));
+                SequencedMap<EmailId, StoredMeta> found = new LinkedHashMap<>(page.found());
+                if (!isHeader) {
+                    SequencedMap<EmailId, Blob> blobs = new LinkedHashMap<>();
+                    found.forEach((email, meta) -> blobs.put(email, meta.blob()));
+                    reader.expect(blobs);
+                }
+                found.forEach(this::visit);
+                first += page.covered();
+            }
+        }
+
+        private void visit(EmailId email, StoredMeta stored) {
+            if (isCallerGone.getAsBoolean() || clock.instant().isAfter(end)) {
+                throw budget.exceeded().refusal();
+            }
+            MessageMeta meta = stored.decode();
+            visitor.visit(
+                    email,
+                    TextExtractor.extract(email, meta, read(email, meta), List.of(), 0),
+                    !AttachedDocuments.of(meta.structure()).isEmpty());
+        }
+
+        private SparseMessage read(EmailId email, MessageMeta meta) {
+            if (isHeader && meta.header().isPresent()) {
+                return new SparseMessage(SparseMessage.keptHeader(meta));
+            }
+            List<Span> spans =
+                    isHeader
+                            ? List.of(TextSpans.header(meta.structure()))
+                            : TextSpans.of(meta.structure());
+            octetsLeft -= spans.stream().mapToLong(Span::length).sum();
+            if (octetsLeft < 0) {
+                throw MailboxLimit.SCAN_OCTETS.refusal();
+            }
+            // The first reader fetches several messages at once, of which another may be damaged.
+            Optional<List<SparseMessage.Piece>> pieces =
+                    pieces(reader, email, meta, spans)
+                            .or(() ->
+                                    pieces(
+                                            new BlobReader(store.blobs(), account),
+                                            email,
+                                            meta,
+                                            spans));
+            if (pieces.isEmpty()) {
+                damages.report(account, email);
+            }
+            return new SparseMessage(pieces.orElseGet(() -> SparseMessage.keptHeader(meta)));
+        }
+
+        /** Absent if stored octets are damaged. */
+        private static Optional<List<SparseMessage.Piece>> pieces(
+                BlobReader reader, EmailId email, MessageMeta meta, List<Span> spans) {
+            try {
+                return Optional.of(
+                        spans.stream().map(it -> piece(reader, email, meta, it)).toList());
+            } catch (MailException failure) {
+                if (failure.error() != MailError.CORRUPTION) {
+                    throw failure;
+                }
+                return Optional.empty();
+            }
+        }
+
+        private static SparseMessage.Piece piece(
+                BlobReader reader, EmailId email, MessageMeta meta, Span span) {
+            var octets = new ByteArrayOutputStream();
+            reader.read(
+                    email, Blob.of(meta), span, (piece, _) -> octets.writeBytes(piece.toArray()));
+            return SparseMessage.Piece.of(span, Octets.wrap(octets.toByteArray()));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.culver.mailbox.search;
+
+import io.culver.mailbox.domain.TextMatches;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.model.SearchCriteria;
+import java.time.Duration;
+import java.util.List;
+
+/** The search service as the mailbox service uses it: it matches criteria about text. */
+public interface TextSearch {
+    /**
+     * For each of the criteria the email ids of all matching contents, including every change up to
+     * {@code minSeq} unless {@code patience} runs out first. Fails with {@code UNAVAILABLE} if the
+     * service cannot answer in time.
+     *
+     * @param patience how long the index may take to reach {@code minSeq} before it answers with
+     *     its current state; zero: as long as the call may take
+     */
+    Answer query(
+            AccountId account, List<SearchCriteria> criteria, ModSeq minSeq, Duration patience);
+
+    /**
+     * The response of the index.
+     *
+     * @param matches for each of the criteria
+     * @param upTo the account's last change that the index includes
+     */
+    record Answer(List<TextMatches> matches, ModSeq upTo) {
+        public Answer {
+            matches = List.copyOf(matches);
+        }
+    }
+
+    /** Announces a change of the account. Fails with {@code UNAVAILABLE} if no node receives it. */
+    void advance(AccountId account, ModSeq seq);
+}

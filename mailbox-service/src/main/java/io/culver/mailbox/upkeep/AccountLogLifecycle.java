@@ -1,0 +1,147 @@
+package io.culver.mailbox.upkeep;
+
+import io.culver.accounts.directory.MailLifecycle;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Parallel;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.model.SpecialUse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+
+/** Creates, closes and removes the logs of accounts that are added and deleted. */
+public final class AccountLogLifecycle implements MailLifecycle {
+    private static final List<SpecialUse> USUAL =
+            List.of(
+                    SpecialUse.ARCHIVE,
+                    SpecialUse.DRAFTS,
+                    SpecialUse.JUNK,
+                    SpecialUse.SENT,
+                    SpecialUse.TRASH);
+
+    private static final int READS_AT_ONCE = 16;
+
+    private final AccountLog log;
+    private final AccountOwners owners;
+    private final Consumer<AccountId> indexCopies;
+    private final Executor threads;
+
+    /**
+     * Uses these logs and their owners.
+     *
+     * @param indexCopies deletes the copy of an account's search index
+     * @param threads run reads that block
+     */
+    public AccountLogLifecycle(
+            AccountLog log,
+            AccountOwners owners,
+            Consumer<AccountId> indexCopies,
+            Executor threads) {
+        this.log = log;
+        this.owners = owners;
+        this.indexCopies = indexCopies;
+        this.threads = threads;
+    }
+
+    @Override
+    public void create(AccountId account, Map<QuotaResource, QuotaSetting> quota) {
+        log.create(account);
+        List<Request> requests = new ArrayList<>();
+        add(requests, MailboxName.INBOX, Optional.empty());
+        for (SpecialUse use : USUAL) {
+            // The mailbox Sent has the use \Sent, and so on. RFC 6154 §2
+            add(requests, new MailboxName(use.attribute().substring(1)), Optional.of(use));
+        }
+        if (!quota.isEmpty()) {
+            requests.add(new Request.SetQuota(quota));
+        }
+        owners.owner(account).executeAll(requests);
+    }
+
+    private static void add(List<Request> requests, MailboxName name, Optional<SpecialUse> use) {
+        requests.add(new Request.CreateMailbox(name, use));
+        requests.add(new Request.Subscribe(name));
+    }
+
+    @Override
+    public void discard(AccountId account) {
+        owners.close(account);
+        owners.remove(account, () -> {});
+    }
+
+    /**
+     * One read for each, without loading them. An account has a log before it has a name, and
+     * deleting it closes the log first.
+     */
+    @Override
+    public List<AccountId> existing(List<AccountId> accounts) {
+        return accounts.stream()
+                .gather(Gatherers.windowFixed(READS_AT_ONCE))
+                .flatMap(some -> Parallel.map(threads, some, this::ifExisting).stream())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Optional<AccountId> ifExisting(AccountId account) {
+        try {
+            return log.head(account).filter(it -> !it.isClosed()).map(_ -> account);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Optional.of(account);
+        }
+    }
+
+    @Override
+    public Shares shares(AccountId account) {
+        try {
+            return AclIdentifiers.shares(owners.owner(account).current());
+        } catch (MailException _) {
+            return Shares.NONE;
+        }
+    }
+
+    @Override
+    public void close(AccountId account) {
+        owners.close(account);
+    }
+
+    @Override
+    public void open(AccountId account) {
+        owners.open(account);
+    }
+
+    @Override
+    public void deleteIndex(AccountId account) {
+        indexCopies.accept(account);
+    }
+
+    @Override
+    public void deleteContents(AccountId account) {
+        owners.removeContents(account);
+    }
+
+    @Override
+    public Instant removedSoon(AccountId account) {
+        return owners.removedSoon(account);
+    }
+
+    @Override
+    public boolean isWithinRetention(AccountId account, Instant deleted) {
+        return owners.isWithinRetention(account, deleted);
+    }
+}

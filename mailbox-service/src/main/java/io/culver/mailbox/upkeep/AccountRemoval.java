@@ -1,0 +1,57 @@
+package io.culver.mailbox.upkeep;
+
+import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.store.Deletion;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.store.RetentionSettings;
+import io.culver.model.AccountId;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Deletes all data of accounts that were deleted longer ago than the retention. The record of the
+ * deletion is removed last, so that an interrupted removal is repeated.
+ */
+public final class AccountRemoval {
+    private static final Logger log = LoggerFactory.getLogger(AccountRemoval.class);
+
+    private final RetentionSettings retentions;
+    private final AccountDeletion accounts;
+    private final AccountOwners owners;
+    private final IndexCopies copies;
+
+    public AccountRemoval(
+            RetentionSettings retentions,
+            AccountDeletion accounts,
+            AccountOwners owners,
+            IndexCopies copies) {
+        this.retentions = retentions;
+        this.accounts = accounts;
+        this.owners = owners;
+        this.copies = copies;
+    }
+
+    /** Whether the retention of the account has ended. */
+    boolean isDue(Deletion deletion) {
+        return owners.isBeyondRetention(deletion.entry().account(), deletion.time());
+    }
+
+    /**
+     * Deletes everything, unless a search node may still be writing a copy of the index. Then the
+     * next round tries again.
+     *
+     * @param pause called between steps; may end the removal by throwing
+     */
+    void remove(Deletion deletion, Runnable pause) {
+        AccountId account = deletion.entry().account();
+        copies.drop(account, Optional.empty());
+        if (copies.find(account).version().isEmpty()) {
+            owners.remove(account, pause);
+            retentions.delete(account);
+            accounts.forget(account);
+            log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
+        }
+    }
+}

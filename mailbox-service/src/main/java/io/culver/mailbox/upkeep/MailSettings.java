@@ -1,0 +1,78 @@
+package io.culver.mailbox.upkeep;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.OpId;
+import io.culver.model.Quota;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+
+/** The settings that operators make for the mail of an account. */
+public final class MailSettings {
+    /** So that no time overflows. */
+    private static final Duration RETENTION_MAX = Duration.ofDays(36_500);
+
+    private final Accounts accounts;
+    private final AccountOwners owners;
+    private final RandomGenerator random;
+
+    public MailSettings(Accounts accounts, AccountOwners owners, RandomGenerator random) {
+        this.accounts = accounts;
+        this.owners = owners;
+        this.random = random;
+    }
+
+    /** Usage and limits, as {@link AccountOwners#quota}. */
+    public Quota quota(AccountId account) {
+        return owners.quota(account);
+    }
+
+    /**
+     * Changes quota settings; resources that are not named keep theirs. Fails with {@code
+     * NO_SUCH_ACCOUNT}.
+     */
+    public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
+        execute(login, new Request.SetQuota(settings));
+    }
+
+    /**
+     * Sets how long the past of an account is kept, as {@link AccountOwners#setRetention} does.
+     * Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} if the period is too long.
+     */
+    public void setRetention(LoginName login, Optional<Duration> period) {
+        if (period.filter(it -> it.isNegative() || it.compareTo(RETENTION_MAX) > 0).isPresent()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "The retention can be at most %d days".formatted(RETENTION_MAX.toDays()));
+        }
+        owners.setRetention(accounts.find(login), period);
+    }
+
+    /** How long the past of this account is kept. */
+    public Duration retention(AccountId account) {
+        return owners.retention(account);
+    }
+
+    /**
+     * Gives all mailboxes a new UIDVALIDITY, so that clients load them anew. Fails with {@code
+     * NO_SUCH_ACCOUNT}.
+     */
+    public void renewUidValidity(LoginName login) {
+        execute(login, new Request.RenewUidValidity());
+    }
+
+    private void execute(LoginName login, Request request) {
+        var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
+        var _ = owners.owner(accounts.find(login)).execute(op, request);
+    }
+}

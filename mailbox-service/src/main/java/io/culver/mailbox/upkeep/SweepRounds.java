@@ -1,0 +1,272 @@
+package io.culver.mailbox.upkeep;
+
+import io.culver.accounts.directory.SplitNames;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.SweepShare;
+import io.culver.model.AccountId;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sweeps all accounts periodically, deleting data beyond its retention. Accounts that change sweep
+ * themselves; this reaches the others, and removes deleted accounts whose retention has ended.
+ *
+ * <p>The clock says which slice of the directory is next, and each slice has one node. So nothing
+ * is stored, and a node reads only its share. While nodes change, a slice may be swept twice, which
+ * does no harm, or wait for the next round.
+ */
+public final class SweepRounds {
+    private static final Logger log = LoggerFactory.getLogger(SweepRounds.class);
+
+    private final AccountDirectory directory;
+    private final AccountOwners owners;
+    private final AccountRemoval removals;
+    private final Peers peers;
+    private final Clock clock;
+    private final Pause pause;
+    private final Duration interval;
+    private final Counter checked;
+    private final Counter failures;
+    private final Counter rounds;
+    private final MeterRegistry meters;
+
+    /** The step in which this node last swept each slice. */
+    private final Map<DirectorySlice, Long> sweptIn = new HashMap<>();
+
+    /** The number of accounts in each slice when this node last listed it. */
+    private final Map<DirectorySlice, Long> sizes = new HashMap<>();
+
+    /** Unknown until this node's slices are counted. */
+    private Optional<AtomicLong> accounts = Optional.empty();
+
+    private Progress progress = new Progress();
+
+    /**
+     * Creates the task without starting it.
+     *
+     * @param pause throws {@link CancellationException} when the node stops
+     * @param interval between two accounts
+     */
+    public SweepRounds(
+            AccountDirectory directory,
+            AccountOwners owners,
+            AccountRemoval removals,
+            Peers peers,
+            Clock clock,
+            Pause pause,
+            Duration interval,
+            MeterRegistry meters) {
+        this.directory = directory;
+        this.owners = owners;
+        this.removals = removals;
+        this.peers = peers;
+        this.clock = clock;
+        this.pause = pause;
+        this.interval = interval;
+        this.meters = meters;
+        checked =
+                Counter.builder("culver_sweeper_accounts_total")
+                        .description("Accounts that were swept")
+                        .register(meters);
+        failures = meters.counter("culver_sweeper_failures_total");
+        rounds =
+                Counter.builder("culver_sweeper_rounds_total")
+                        .description("Completed rounds over all accounts")
+                        .register(meters);
+    }
+
+    /** Sweeps until {@code pause} throws, as the node is stopping. */
+    public void run() {
+        try {
+            pause.forAbout(RetentionLimits.SWEEP_START);
+            long step = stepNow();
+            for (long done = 1; ; done++) {
+                take(step);
+                if (done % DirectorySlice.COUNT == 0) {
+                    rounds.increment();
+                    progress.log("Swept all accounts");
+                    progress = new Progress();
+                }
+                step = await(step + 1);
+            }
+        } catch (CancellationException _) {
+            // The node is stopping. Its successor catches up.
+        }
+    }
+
+    /** The number of steps since 1970. */
+    private long stepNow() {
+        return clock.millis() / RetentionLimits.SWEEP_STEP.toMillis();
+    }
+
+    /**
+     * Waits for a step, and returns the one to take. A node that is late leaves out no slice, only
+     * whole rounds.
+     */
+    private long await(long step) {
+        long late = stepNow() - step;
+        if (late >= 0) {
+            pause.forAbout(Duration.ZERO); // ends the round if the node is stopping
+            long skipped = late - late % DirectorySlice.COUNT;
+            sweptIn.replaceAll((_, it) -> it + skipped);
+            return step + skipped;
+        }
+        if (late < -RetentionLimits.SWEEP_CATCH_UP) {
+            return stepNow(); // the clock was set back
+        }
+        pause.forAbout(RetentionLimits.SWEEP_STEP.multipliedBy(step).minusMillis(clock.millis()));
+        return step;
+    }
+
+    /** Sweeps the slice of a step, and recent ones that another node or process may have left. */
+    private void take(long step) {
+        SweepShare share = peers.sweepShare();
+        tryListing(() -> countAccounts(share));
+        for (long past = step - RetentionLimits.SWEEP_CATCH_UP; past <= step; past++) {
+            var slice = new DirectorySlice(Math.floorMod(past, DirectorySlice.COUNT));
+            if (share.slices().test(slice) && !Objects.equals(sweptIn.put(slice, past), past)) {
+                sweep(slice, share);
+            }
+        }
+    }
+
+    /** Removes the accounts of a slice that were deleted long ago, and sweeps the others. */
+    public void sweep(DirectorySlice slice, SweepShare share) {
+        tryListing(() ->
+                directory.forEachDeletion(
+                        slice,
+                        it -> {
+                            if (!share.leftOut().test(it.entry().account())) {
+                                removeIfDue(it);
+                            }
+                        }));
+        tryListing(() ->
+                list(
+                        slice,
+                        account -> {
+                            if (!share.leftOut().test(account)) {
+                                progress.count(sweep(account));
+                                pause.forAbout(interval);
+                            }
+                        }));
+    }
+
+    private void tryListing(Runnable listing) {
+        try {
+            listing.run();
+        } catch (CancellationException end) {
+            throw end;
+        } catch (RuntimeException failure) {
+            failures.increment();
+            log.atWarn()
+                    .setCause(failure)
+                    .log("Accounts could not be listed for sweeping; the next round retries");
+        }
+    }
+
+    /**
+     * Lists the slices that are new to this node, as it may sweep them only hours later. Of a large
+     * directory it lists a sample, and estimates the rest until that is swept.
+     */
+    private void countAccounts(SweepShare share) {
+        List<DirectorySlice> own = DirectorySlice.ALL.stream().filter(share.slices()).toList();
+        for (DirectorySlice slice : own) {
+            if (!sizes.containsKey(slice) && listed() < RetentionLimits.SWEEP_SAMPLE) {
+                list(slice, _ -> {});
+            }
+        }
+        long unlisted = own.stream().filter(it -> !sizes.containsKey(it)).count();
+        long count =
+                own.stream().mapToLong(it -> sizes.getOrDefault(it, 0L)).sum()
+                        + unlisted * listed() / Math.max(1, sizes.size());
+        if (accounts.isEmpty()) {
+            accounts = Optional.of(new AtomicLong(count));
+            Gauge.builder("culver_accounts", accounts.get(), AtomicLong::get).register(meters);
+        }
+        accounts.get().set(count);
+    }
+
+    private long listed() {
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Visits the accounts of a slice, counts them, and checks their names. */
+    private void list(DirectorySlice slice, Consumer<AccountId> visitor) {
+        var count = new AtomicLong();
+        directory.forEach(
+                slice,
+                entry -> {
+                    count.incrementAndGet();
+                    SplitNames.report(entry, directory);
+                    visitor.accept(entry.account());
+                });
+        sizes.put(slice, count.get());
+    }
+
+    private void removeIfDue(Deletion deletion) {
+        try {
+            if (removals.isDue(deletion)) {
+                removals.remove(deletion, () -> pause.forAbout(interval));
+            }
+        } catch (CancellationException end) {
+            throw end;
+        } catch (RuntimeException failure) {
+            failures.increment();
+            log.atWarn()
+                    .addKeyValue("account", deletion.entry().account())
+                    .setCause(failure)
+                    .log("Deleted account not removed; the next round retries");
+        }
+    }
+
+    private boolean sweep(AccountId account) {
+        checked.increment();
+        try {
+            return peers.belongsElsewhere(account) ? peers.sweep(account) : owners.sweep(account);
+        } catch (RuntimeException failure) {
+            failures.increment();
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .setCause(failure)
+                    .log("Account not swept; the next round retries");
+            return false;
+        }
+    }
+
+    /** The progress of a round. */
+    private static final class Progress {
+        private long accounts;
+        private long swept;
+
+        void count(boolean isSwept) {
+            accounts++;
+            swept += isSwept ? 1 : 0;
+            if (accounts % RetentionLimits.SWEEP_REPORT == 0) {
+                log("Sweeping accounts");
+            }
+        }
+
+        void log(String text) {
+            log.atInfo().addKeyValue("accounts", accounts).addKeyValue("swept", swept).log(text);
+        }
+    }
+}

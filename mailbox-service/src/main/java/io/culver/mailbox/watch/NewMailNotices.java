@@ -1,0 +1,46 @@
+package io.culver.mailbox.watch;
+
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.ModSeq;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
+
+/**
+ * Notifies the search service when an account has so much new mail that it should be indexed:
+ * indexing a hundred messages together takes a tenth of the time of indexing them one by one.
+ * Searches find all mail at any time, so a lost notification only delays them.
+ *
+ * <p>Email ids are dense, so every hundredth one stands for a hundred messages, and nothing needs
+ * to be counted for each account.
+ */
+public final class NewMailNotices {
+    private final ChangeNotifier notifier;
+
+    /**
+     * Notifies a receiver on these threads, as a {@link ChangeNotifier} does.
+     *
+     * @param receiver sends the account's last change
+     */
+    public NewMailNotices(BiConsumer<AccountId, ModSeq> receiver, Executor threads) {
+        this.notifier = new ChangeNotifier(receiver, threads);
+    }
+
+    /** Takes note of new contents, and returns immediately. */
+    public void added(AccountId account, List<EmailId> emails, ModSeq seq) {
+        if (emails.size() >= MailboxLimits.INDEXED_TOGETHER
+                || emails.stream()
+                        .anyMatch(it -> it.value() % MailboxLimits.INDEXED_TOGETHER == 0)) {
+            notifier.changed(account, seq);
+        }
+    }
+
+    /** Takes note of restored messages, and returns immediately. */
+    public void restored(AccountId account, long messages, ModSeq seq) {
+        if (messages >= MailboxLimits.INDEXED_TOGETHER) {
+            notifier.changed(account, seq);
+        }
+    }
+}

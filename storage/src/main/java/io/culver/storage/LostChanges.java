@@ -1,0 +1,22 @@
+package io.culver.storage;
+
+/** Changes that a store has lost although they may have been acknowledged. */
+public interface LostChanges {
+    /** For stores that cannot find out. */
+    LostChanges NONE =
+            new LostChanges() {
+                @Override
+                public boolean exist() {
+                    return false;
+                }
+
+                @Override
+                public void forget() {}
+            };
+
+    /** Whether clients may know UIDs and mod-sequences that the store would give again. */
+    boolean exist();
+
+    /** To be called when every mailbox has a new UIDVALIDITY. */
+    void forget();
+}

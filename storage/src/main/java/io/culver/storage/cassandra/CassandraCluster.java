@@ -1,0 +1,74 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import io.culver.storage.UnreachableStoreException;
+import io.culver.storage.UnusableStoreException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import io.opentelemetry.instrumentation.cassandra.v4_4.CassandraTelemetry;
+
+/** Opens Culver's keyspace in a Cassandra cluster. */
+public final class CassandraCluster {
+    /** Prepares the statements of a store, which closes the client when it is closed. */
+    @FunctionalInterface
+    public interface Tables<T> {
+        /**
+         * Returns the store.
+         *
+         * @param joinsSmallMessages whether all processes find small messages beside their metas
+         */
+        T prepare(CqlClient client, boolean joinsSmallMessages);
+    }
+
+    private CassandraCluster() {}
+
+    /**
+     * Connects, checks that the cluster guarantees what the store relies on, and creates or
+     * upgrades the keyspace.
+     *
+     * @param telemetry gets a span for each statement
+     * @param meters get the number of nodes that {@link StartupChecks} rejects
+     * @throws UnreachableStoreException if the cluster does not answer within about 15 seconds
+     * @throws UnusableStoreException if it refuses the login, has no such data centre, or is not
+     *     configured as the store needs it
+     */
+    public static <T> T open(
+            CassandraConfig config,
+            OpenTelemetry telemetry,
+            MeterRegistry meters,
+            Tables<T> tables) {
+        boolean joinsSmallMessages;
+        var connector = new Connector(config);
+        try (CqlSession session = connector.connectToChangeTheSchema()) {
+            var checks = new StartupChecks(session, config);
+            checks.checkNodes();
+            var schema = new SchemaMigrator(session, config);
+            schema.migrate();
+            joinsSmallMessages = config.joinsSmallMessages() || schema.joinsSmallMessages();
+            checks.checkTables();
+            checks.checkHome();
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
+        var unsupported = new UnsupportedNodes(config);
+        CqlSession session =
+                CassandraTelemetry.create(telemetry).wrap(connector.connectToKeyspace(unsupported));
+        try {
+            T store =
+                    tables.prepare(
+                            new CqlClient(session, config.requestTimeout()), joinsSmallMessages);
+            Gauge.builder("culver_cassandra_unfit_nodes", unsupported, UnsupportedNodes::count)
+                    .strongReference(true)
+                    .register(meters);
+            return store;
+        } catch (DriverException e) {
+            session.close();
+            throw new StartFailure(config, e).whileOpening();
+        } catch (RuntimeException e) {
+            session.close();
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,113 @@
+package io.culver.storage.cassandra;
+
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * How to connect to Cassandra.
+ *
+ * @param contactPoints hosts of the first nodes to contact; their addresses may change
+ * @param localDatacenter data centre of all quorums
+ * @param keyspace created if it does not exist
+ * @param replicationFactor for a new keyspace; an existing one keeps its own
+ * @param connectTimeout for one connection
+ * @param requestTimeout for one request; longer than Cassandra's own timeouts (5 s for reads), so
+ *     that Cassandra can report the outcome of slow requests
+ * @param joinsSmallMessages whether small messages are stored beside their metadata even if
+ *     versions that do not find them there may use the keyspace
+ */
+public record CassandraConfig(
+        List<InetSocketAddress> contactPoints,
+        String localDatacenter,
+        String keyspace,
+        int replicationFactor,
+        Duration connectTimeout,
+        Duration requestTimeout,
+        CassandraAccess access,
+        AcceptedRisks risks,
+        boolean joinsSmallMessages) {
+    public CassandraConfig {
+        contactPoints = List.copyOf(contactPoints);
+        if (contactPoints.isEmpty()) {
+            throw new IllegalArgumentException("no contact points");
+        }
+        if (!localDatacenter.matches("[A-Za-z0-9_.-]{1,64}")) {
+            throw new IllegalArgumentException("invalid data centre name: " + localDatacenter);
+        }
+        if (!keyspace.matches("[a-z][a-z0-9_]{0,47}")) {
+            throw new IllegalArgumentException("invalid keyspace name: " + keyspace);
+        }
+        if (replicationFactor < 1) {
+            throw new IllegalArgumentException("replication factor below 1");
+        }
+    }
+
+    /** The keyspace {@code culver} with three replicas, and timeouts for one data centre. */
+    public static CassandraConfig of(
+            List<InetSocketAddress> contactPoints, String localDatacenter) {
+        return new CassandraConfig(
+                contactPoints,
+                localDatacenter,
+                "culver",
+                3,
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(8),
+                CassandraAccess.OPEN,
+                AcceptedRisks.NONE,
+                false);
+    }
+
+    public CassandraConfig withKeyspace(String keyspace, int replicationFactor) {
+        return new CassandraConfig(
+                contactPoints,
+                localDatacenter,
+                keyspace,
+                replicationFactor,
+                connectTimeout,
+                requestTimeout,
+                access,
+                risks,
+                joinsSmallMessages);
+    }
+
+    public CassandraConfig withAccess(CassandraAccess access) {
+        return new CassandraConfig(
+                contactPoints,
+                localDatacenter,
+                keyspace,
+                replicationFactor,
+                connectTimeout,
+                requestTimeout,
+                access,
+                risks,
+                joinsSmallMessages);
+    }
+
+    public CassandraConfig withRisks(AcceptedRisks risks) {
+        return new CassandraConfig(
+                contactPoints,
+                localDatacenter,
+                keyspace,
+                replicationFactor,
+                connectTimeout,
+                requestTimeout,
+                access,
+                risks,
+                joinsSmallMessages);
+    }
+
+    /** With small messages beside their metadata. */
+    public CassandraConfig joiningSmallMessages(boolean joins) {
+        return new CassandraConfig(
+                contactPoints,
+                localDatacenter,
+                keyspace,
+                replicationFactor,
+                connectTimeout,
+                requestTimeout,
+                access,
+                risks,
+                joins);
+    }
+}

@@ -1,0 +1,169 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.CqlSessionBuilder;
+import com.datastax.oss.driver.api.core.ProtocolVersion;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.metadata.NodeStateListener;
+import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
+import com.datastax.oss.driver.internal.core.specex.NoSpeculativeExecutionPolicy;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Creates driver sessions with the settings that the store relies on. Fails with a one-line message
+ * for operators.
+ */
+final class Connector {
+    /** Time after which startup fails if no node answers. */
+    private static final Duration CONNECT_DEADLINE = Duration.ofSeconds(15);
+
+    /**
+     * Longest pause between attempts to reconnect to a node. The driver's default of a minute would
+     * prolong every outage.
+     */
+    private static final Duration RECONNECTION_MAX = Duration.ofSeconds(5);
+
+    /**
+     * Time after which the driver also sends an idempotent request to a second node, in case the
+     * first one hangs or waits for a replica that died. Longer than usual response times of a busy
+     * cluster, so as not to add to its load.
+     */
+    private static final Duration SPECULATIVE_DELAY = Duration.ofSeconds(1);
+
+    private static final int TRIES = 2;
+
+    /**
+     * Statements under way; eight times as many may wait. A connection has room for all, and for
+     * abandoned ones: the driver fails statements for which it has none.
+     */
+    private static final int AT_ONCE = 1024;
+
+    /** The driver's profile for statements that read a whole table. */
+    static final String SCAN = "scan";
+
+    /**
+     * Timeout for a page of a whole table, for which Cassandra may take ten seconds. It is not
+     * requested a second time meanwhile, as it costs much.
+     */
+    static final Duration SCAN_TIMEOUT = Duration.ofSeconds(12);
+
+    /** Time after which an idle connection is checked; the driver's default is 30 s. */
+    private static final Duration HEARTBEAT = Duration.ofSeconds(5);
+
+    /**
+     * In protocol version 5, a timeout of a conditional write also reports the number of
+     * contentions. The driver (4.19.3) does not read that field, misinterprets it as the next
+     * response and drops the connection, with the responses to all other requests.
+     */
+    static final ProtocolVersion PROTOCOL = ProtocolVersion.V4;
+
+    private final CassandraConfig config;
+
+    Connector(CassandraConfig config) {
+        this.config = config;
+    }
+
+    /**
+     * A session without a keyspace, which may not exist yet. It does not track the schema, as each
+     * change would wait a second for further ones.
+     */
+    CqlSession connectToChangeTheSchema() {
+        return connect(builder(false));
+    }
+
+    /**
+     * The session for the life of the service.
+     *
+     * @param nodes is notified when nodes come up or go down
+     */
+    CqlSession connectToKeyspace(NodeStateListener nodes) {
+        return connect(builder(true).withKeyspace(config.keyspace()).addNodeStateListener(nodes));
+    }
+
+    private CqlSessionBuilder builder(boolean isFollowingSchema) {
+        CassandraAccess access = config.access();
+        CqlSessionBuilder builder =
+                CqlSession.builder()
+                        .addContactPoints(ContactPoints.lookUp(config.contactPoints()))
+                        .withLocalDatacenter(config.localDatacenter())
+                        .withLocalDatacenter(SCAN, config.localDatacenter())
+                        .withConfigLoader(options(isFollowingSchema));
+        access.login().ifPresent(login -> builder.withAuthProvider(new CurrentPassword(login)));
+        access.tls()
+                .ifPresent(tls ->
+                        builder.withSslEngineFactory(
+                                new CurrentCertificates(tls, access.checksHosts())));
+        return builder;
+    }
+
+    private DriverConfigLoader options(boolean isFollowingSchema) {
+        return DriverConfigLoader.programmaticBuilder()
+                .withString(DefaultDriverOption.SESSION_NAME, "culver")
+                .withString(DefaultDriverOption.PROTOCOL_VERSION, PROTOCOL.name())
+                .withString(DefaultDriverOption.REQUEST_CONSISTENCY, "LOCAL_QUORUM")
+                .withString(DefaultDriverOption.REQUEST_SERIAL_CONSISTENCY, "LOCAL_SERIAL")
+                .withBoolean(DefaultDriverOption.REQUEST_DEFAULT_IDEMPOTENCE, false)
+                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, config.requestTimeout())
+                .withDuration(
+                        DefaultDriverOption.CONNECTION_CONNECT_TIMEOUT, config.connectTimeout())
+                .withDuration(
+                        DefaultDriverOption.CONNECTION_INIT_QUERY_TIMEOUT, config.connectTimeout())
+                .withDuration(
+                        DefaultDriverOption.CONTROL_CONNECTION_TIMEOUT, config.connectTimeout())
+                .withClass(
+                        DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS,
+                        UnresponsiveNodesLast.class)
+                .withClass(
+                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                        SpeculationUnlessBusy.class)
+                .withClass(
+                        DefaultDriverOption.REQUEST_THROTTLER_CLASS,
+                        ConcurrencyLimitingRequestThrottler.class)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_CONCURRENT_REQUESTS, AT_ONCE)
+                .withInt(DefaultDriverOption.REQUEST_THROTTLER_MAX_QUEUE_SIZE, 8 * AT_ONCE)
+                .withInt(DefaultDriverOption.CONNECTION_MAX_REQUESTS, 2 * AT_ONCE)
+                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, TRIES)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATIVE_DELAY)
+                .withDuration(DefaultDriverOption.HEARTBEAT_INTERVAL, HEARTBEAT)
+                .withDuration(DefaultDriverOption.RECONNECTION_MAX_DELAY, RECONNECTION_MAX)
+                .withBoolean(DefaultDriverOption.METADATA_SCHEMA_ENABLED, isFollowingSchema)
+                // Of nodes that do not answer at the start, the store's caller logs one warning.
+                .withBoolean(DefaultDriverOption.CONNECTION_WARN_INIT_ERROR, isFollowingSchema)
+                .withClass(DefaultDriverOption.RETRY_POLICY_CLASS, IdempotentRetryPolicy.class)
+                // A closing session has no requests, so there is nothing to wait for.
+                .withInt(DefaultDriverOption.NETTY_IO_SHUTDOWN_QUIET_PERIOD, 0)
+                .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_QUIET_PERIOD, 0)
+                .startProfile(SCAN)
+                .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, SCAN_TIMEOUT)
+                .withClass(
+                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                        NoSpeculativeExecutionPolicy.class)
+                .endProfile()
+                .build();
+    }
+
+    private CqlSession connect(CqlSessionBuilder builder) {
+        CompletableFuture<CqlSession> connecting = builder.buildAsync().toCompletableFuture();
+        try {
+            return connecting.get(CONNECT_DEADLINE.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (ExecutionException e) {
+            throw new StartFailure(config, e).whileConnecting();
+        } catch (TimeoutException e) {
+            closeWhenConnected(connecting);
+            throw new StartFailure(config, e).whileConnecting();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            closeWhenConnected(connecting);
+            throw new StartFailure(config, e).whileConnecting();
+        }
+    }
+
+    private static void closeWhenConnected(CompletableFuture<CqlSession> connecting) {
+        var _ = connecting.thenAccept(CqlSession::closeAsync);
+    }
+}

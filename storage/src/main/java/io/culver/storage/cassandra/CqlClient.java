@@ -1,0 +1,243 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.cql.Statement;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.storage.StorageLimit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Executes statements and waits for their results, at most until a deadline. Thread-safe. */
+public final class CqlClient implements AutoCloseable {
+    /** Concurrent statements of one call. */
+    private static final int PARALLEL_MAX = 8;
+
+    /** Tolerance for late timeouts of the driver. */
+    private static final Duration SLACK = Duration.ofSeconds(1);
+
+    /** How often an unanswered commit checks for unresponsive nodes. */
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
+
+    /** Time between warnings during an outage, which affects thousands of statements. */
+    private static final Duration BETWEEN_WARNINGS = Duration.ofSeconds(5);
+
+    private static final Logger log = LoggerFactory.getLogger(CqlClient.class);
+
+    private final AtomicLong warned =
+            new AtomicLong(System.nanoTime() - BETWEEN_WARNINGS.toNanos());
+    private final CqlSession session;
+    private final UnresponsiveNodesLast nodes;
+    private final Duration deadline;
+    private final SlowCluster slow = new SlowCluster(System::nanoTime, this::probe);
+
+    public CqlClient(CqlSession session, Duration requestTimeout) {
+        this.session = session;
+        this.nodes = UnresponsiveNodesLast.of(session);
+        this.deadline = requestTimeout.plus(SLACK);
+    }
+
+    /** Reads a log that does not exist, each time from other replicas. */
+    private CompletionStage<?> probe() {
+        return session.executeAsync(
+                SimpleStatement.newInstance(
+                                "SELECT seq FROM account_log WHERE account_id = ? LIMIT 1",
+                                new UUID(0, System.nanoTime()))
+                        .setIdempotent(true));
+    }
+
+    /** Fails with {@code UNAVAILABLE}, and sends nothing, while the cluster is slow. */
+    private CompletionStage<AsyncResultSet> send(Statement<?> statement) {
+        if (!slow.allows()) {
+            throw StorageLimit.SLOW_STORE.refusal();
+        }
+        return slow.timed(session.executeAsync(statement));
+    }
+
+    public PreparedStatement prepare(String cql) {
+        return session.prepare(cql);
+    }
+
+    public Optional<Row> row(Statement<?> statement) {
+        return Optional.ofNullable(page(send(statement), deadline).one());
+    }
+
+    /** Returns all rows. The statement must limit their number. */
+    public List<Row> rows(Statement<?> statement) {
+        List<Row> rows = new ArrayList<>();
+        forEachRow(send(statement), deadline, rows::add);
+        return rows;
+    }
+
+    /** Passes the rows of a table, or of a range of its tokens, to a visitor, page by page. */
+    public void scan(BoundStatement select, Consumer<Row> visitor) {
+        forEachRow(
+                session.executeAsync(
+                        select.setExecutionProfileName(Connector.SCAN).setIdempotent(true)),
+                Connector.SCAN_TIMEOUT.plus(SLACK),
+                visitor);
+    }
+
+    /**
+     * Unconditional writes as one. If all have the same partition key, also in several tables,
+     * Cassandra applies them as one mutation: they cost hardly more than one of them.
+     */
+    public static BatchStatement together(List<BoundStatement> writes) {
+        return BatchStatement.newInstance(DefaultBatchType.UNLOGGED)
+                .addAll(writes)
+                .setIdempotent(true);
+    }
+
+    /** Executes statements, a few concurrently, and returns the rows of all. */
+    public List<Row> all(List<? extends Statement<?>> statements) {
+        List<Row> rows = new ArrayList<>();
+        for (int from = 0; from < statements.size(); from += PARALLEL_MAX) {
+            int to = Math.min(from + PARALLEL_MAX, statements.size());
+            List<CompletionStage<AsyncResultSet>> underWay = new ArrayList<>();
+            for (Statement<?> statement : statements.subList(from, to)) {
+                underWay.add(send(statement));
+            }
+            underWay.forEach(answer -> forEachRow(answer, deadline, rows::add));
+        }
+        return rows;
+    }
+
+    private void forEachRow(
+            CompletionStage<AsyncResultSet> answer, Duration patience, Consumer<Row> visitor) {
+        AsyncResultSet page = page(answer, patience);
+        page.currentPage().forEach(visitor);
+        while (page.hasMorePages()) {
+            page = page(page.fetchNextPage(), patience);
+            page.currentPage().forEach(visitor);
+        }
+    }
+
+    /** Executes a conditional write, without retries. */
+    public CasOutcome conditionally(Statement<?> write) {
+        if (!slow.allows()) {
+            return CasOutcome.NOT_DONE;
+        }
+        CompletionStage<AsyncResultSet> answer = slow.timed(session.executeAsync(write));
+        return outcome(() -> await(answer, deadline));
+    }
+
+    /**
+     * Executes a conditional write like {@link #conditionally}. But if a node hangs, which may be
+     * the coordinator of the write, the outcome is reported as unknown after a second. The caller
+     * then sends the same write again, which another node receives.
+     */
+    public CasOutcome conditionallyUnlessUnresponsive(Statement<?> write) {
+        CompletionStage<AsyncResultSet> answer = send(write);
+        long sent = System.nanoTime();
+        return outcome(() -> awaitUnlessUnresponsive(answer, sent));
+    }
+
+    private CasOutcome outcome(Answer answer) {
+        try {
+            boolean isApplied = answer.await().wasApplied();
+            return isApplied ? CasOutcome.APPLIED : CasOutcome.NOT_APPLIED;
+        } catch (TimeoutException e) {
+            return CasOutcome.UNKNOWN;
+        } catch (ExecutionException e) {
+            CasOutcome outcome = CasOutcome.of(e.getCause());
+            if (outcome == CasOutcome.NOT_DONE) {
+                warn(e.getCause());
+            } else {
+                log.atDebug().setCause(e).log("Conditional write failed");
+            }
+            return outcome;
+        }
+    }
+
+    private AsyncResultSet page(CompletionStage<AsyncResultSet> answer, Duration patience) {
+        try {
+            return await(answer, patience);
+        } catch (TimeoutException e) {
+            throw unavailable();
+        } catch (ExecutionException e) {
+            warn(e.getCause());
+            throw unavailable();
+        }
+    }
+
+    private void warn(@Nullable Throwable cause) {
+        // All statements were prepared at the start, so their CQL is valid. What is refused now
+        // lacks a permission, which may be on a node that is down, or exceeds a guardrail.
+        if (cause instanceof QueryValidationException refusal) {
+            log.atWarn()
+                    .addKeyValue("reason", refusal.getMessage())
+                    .log("Cassandra refuses a statement");
+            return;
+        }
+        long now = System.nanoTime();
+        long last = warned.get();
+        if (now - last >= BETWEEN_WARNINGS.toNanos() && warned.compareAndSet(last, now)) {
+            log.atWarn().setCause(cause).log("Cassandra does not answer");
+        } else {
+            log.atDebug().setCause(cause).log("Cassandra does not answer");
+        }
+    }
+
+    private static AsyncResultSet await(CompletionStage<AsyncResultSet> answer, Duration patience)
+            throws ExecutionException, TimeoutException {
+        try {
+            return answer.toCompletableFuture().get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TimeoutException("interrupted");
+        }
+    }
+
+    private AsyncResultSet awaitUnlessUnresponsive(
+            CompletionStage<AsyncResultSet> answer, long sent)
+            throws ExecutionException, TimeoutException {
+        long waited = 0;
+        while (waited < deadline.toNanos()) {
+            try {
+                return await(answer, CHECK_INTERVAL);
+            } catch (TimeoutException e) {
+                boolean isAnyUnresponsive = nodes.isAnyUnresponsive(); // must be checked regularly
+                waited = System.nanoTime() - sent;
+                if (isAnyUnresponsive
+                        && waited >= UnresponsiveNodesLast.UNRESPONSIVE_AFTER.toNanos()) {
+                    throw e;
+                }
+            }
+        }
+        throw new TimeoutException();
+    }
+
+    public static MailException unavailable() {
+        return new MailException(MailError.UNAVAILABLE, "The store does not answer");
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+
+    /** A pending result. */
+    private interface Answer {
+        AsyncResultSet await() throws ExecutionException, TimeoutException;
+    }
+}

@@ -1,0 +1,53 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import java.util.Objects;
+
+/** Table {@code home}: one row with the data centre in which all accounts are written. */
+final class HomeTable {
+    private static final String SELECT =
+            """
+            SELECT datacenter FROM home WHERE id = 0
+            """;
+    private static final String INSERT =
+            """
+            INSERT INTO home (id, datacenter) VALUES (0, ?) IF NOT EXISTS
+            """;
+
+    private final CqlSession session;
+    private final Keyspace keyspace;
+
+    HomeTable(CqlSession session, Keyspace keyspace) {
+        this.session = session;
+        this.keyspace = keyspace;
+    }
+
+    /**
+     * Returns the home, which becomes {@code datacenter} if there is none yet. That is decided by a
+     * majority of the replicas in all data centres, as each one by itself could choose another.
+     * Afterwards the local replicas are enough, because the row does not change.
+     */
+    String findOrClaim(String datacenter) {
+        Row home = session.execute(statement(SELECT)).one();
+        if (home != null) {
+            return Columns.text(home, "datacenter");
+        }
+        ResultSet claim =
+                session.execute(
+                        statement(INSERT, datacenter)
+                                .setConsistencyLevel(ConsistencyLevel.QUORUM)
+                                .setSerialConsistencyLevel(ConsistencyLevel.SERIAL));
+        return claim.wasApplied()
+                ? datacenter
+                : Columns.text(Objects.requireNonNull(claim.one()), "datacenter");
+    }
+
+    private SimpleStatement statement(String cql, Object... values) {
+        return SimpleStatement.newInstance(keyspace.qualify(cql), values)
+                .setTimeout(SchemaVersionTable.TIMEOUT);
+    }
+}

@@ -1,0 +1,235 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import io.culver.storage.UnusableStoreException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Applies the schema files that a keyspace lacks. If several processes start at once, each file is
+ * applied by one of them. All statements can be repeated, so if a process dies, another one applies
+ * the file again.
+ */
+final class SchemaMigrator {
+    /**
+     * The files in order: version 1 is the first one. Keyspaces record the versions applied, so a
+     * file never changes.
+     */
+    static final List<String> FILES =
+            List.of("V001__tables.cql", "V002__index_manifest.cql", "V003__deleted_account.cql");
+
+    /**
+     * Further files in order, which only add what processes without them ignore. They are recorded
+     * from {@link #FIRST_ADDITION} on: a process refuses to start if the version after its own
+     * {@link #FILES} is recorded, so these do not keep it from starting.
+     */
+    static final List<String> ADDITIONS =
+            List.of(
+                    "V004__account_names.cql",
+                    "V005__credential.cql",
+                    "V006__grants.cql",
+                    "V007__login_history.cql",
+                    "V008__shared_with.cql",
+                    "V009__home.cql",
+                    "V010__small_message.cql",
+                    "V011__retention.cql",
+                    "V012__sort_keys.cql");
+
+    private static final int FIRST_ADDITION = 1_001;
+
+    /**
+     * Recorded in keyspaces that were created by a version which finds small messages beside their
+     * metas. No earlier version can have processes there.
+     */
+    static final int JOINS_SMALL_MESSAGES = 2_001;
+
+    private static final String KEYSPACE =
+            "SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = ?";
+
+    /** How long to wait for schema agreement, and for another process that applies a file. */
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private static final Duration POLL = Duration.ofMillis(200);
+
+    private static final Logger log = LoggerFactory.getLogger(SchemaMigrator.class);
+
+    private final CqlSession session;
+    private final CassandraConfig config;
+    private final Keyspace keyspace;
+    private final SchemaVersionTable versions;
+    private final SchemaAgreement agreement;
+    private final UUID runner = UUID.randomUUID();
+
+    SchemaMigrator(CqlSession session, CassandraConfig config) {
+        this.session = session;
+        this.config = config;
+        this.keyspace = new Keyspace(config.keyspace());
+        this.versions = new SchemaVersionTable(session, keyspace);
+        this.agreement = new SchemaAgreement(session);
+    }
+
+    /**
+     * Creates or upgrades the keyspace. The nodes need to agree on the schema only if it changes:
+     * those of different major versions never do.
+     */
+    void migrate() {
+        if (!isCreated()) {
+            createKeyspace();
+            createVersions();
+            awaitAgreement();
+        }
+        if (versions.find(FILES.size() + 1).isPresent()) {
+            throw new UnusableStoreException(
+                    "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
+                            .formatted(config.keyspace()));
+        }
+        applyAll(FILES, 1);
+        applyAll(ADDITIONS, FIRST_ADDITION);
+    }
+
+    /** Whether every process that uses the keyspace finds small messages beside their metas. */
+    boolean joinsSmallMessages() {
+        return versions.find(JOINS_SMALL_MESSAGES).isPresent();
+    }
+
+    private void applyAll(List<String> files, int firstVersion) {
+        int version = firstVersion;
+        for (String file : files) {
+            upgradeTo(version++, file);
+        }
+    }
+
+    /** Whether the first file is recorded. All nodes knew the table of versions before that. */
+    private boolean isCreated() {
+        try {
+            return versions.find(1).isPresent();
+        } catch (InvalidQueryException _) {
+            return false; // there is no such keyspace or table
+        }
+    }
+
+    private void createKeyspace() {
+        if (!hasKeyspace()) {
+            run(
+                    """
+                    CREATE KEYSPACE IF NOT EXISTS %s
+                    WITH replication = {'class': 'NetworkTopologyStrategy', '%s': %d}
+                    """
+                            .formatted(
+                                    config.keyspace(),
+                                    config.localDatacenter(),
+                                    config.replicationFactor()));
+        }
+        awaitAgreement(); // the next statement may go to another node
+    }
+
+    /**
+     * Retries, as a node lists a keyspace that another process creates before the keyspace can be
+     * used.
+     */
+    private void createVersions() {
+        long since = System.nanoTime();
+        while (true) {
+            try {
+                agreement.changedBy(versions.create());
+                return;
+            } catch (InvalidQueryException unknown) {
+                if (System.nanoTime() - since > PATIENCE.toNanos()) {
+                    throw unknown;
+                }
+                LockSupport.parkNanos(POLL.toNanos());
+            }
+        }
+    }
+
+    /**
+     * An existing keyspace must not be created again: that needs a right which Culver may not have.
+     */
+    private boolean hasKeyspace() {
+        return session.execute(KEYSPACE, config.keyspace()).one() != null;
+    }
+
+    private void upgradeTo(int version, String file) {
+        if (versions.find(version).isEmpty() && versions.begin(version, runner)) {
+            if (version == 1) {
+                var _ = versions.begin(JOINS_SMALL_MESSAGES, runner);
+            }
+            apply(version, file);
+            return;
+        }
+        UUID awaited = runner;
+        long since = System.nanoTime();
+        while (true) {
+            Optional<SchemaVersionTable.Work> work = versions.find(version);
+            if (work.isPresent() && work.get().isDone()) {
+                return;
+            }
+            UUID other = work.map(SchemaVersionTable.Work::runner).orElse(awaited);
+            if (!other.equals(awaited)) {
+                awaited = other;
+                since = System.nanoTime();
+            } else if (System.nanoTime() - since > PATIENCE.toNanos()
+                    && versions.takeOver(version, other, runner)) {
+                apply(version, file);
+                return;
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    private void apply(int version, String file) {
+        log.atInfo().addKeyValue("file", file).log("Applying schema file");
+        var compaction = new MailCompaction(session, config.keyspace());
+        statements(file).map(compaction::addTo).map(keyspace::qualify).forEach(this::run);
+        awaitAgreement();
+        versions.finish(version, runner);
+    }
+
+    /** Waits until all nodes have the schema, which can take a while in a new or busy cluster. */
+    private void awaitAgreement() {
+        long since = System.nanoTime();
+        while (!agreement.isReached() || !session.checkSchemaAgreement()) {
+            if (System.nanoTime() - since > PATIENCE.toNanos()) {
+                throw new UnusableStoreException(
+                        "Cassandra nodes do not agree on the schema of keyspace %s: see nodetool describecluster, then start again"
+                                .formatted(config.keyspace()));
+            }
+            LockSupport.parkNanos(POLL.toNanos());
+        }
+    }
+
+    private void run(String cql) {
+        agreement.changedBy(
+                session.execute(
+                        SimpleStatement.newInstance(cql).setTimeout(SchemaVersionTable.TIMEOUT)));
+    }
+
+    private static Stream<String> statements(String file) {
+        return Stream.of(read(file).replaceAll("--[^\n]*", "").split(";", -1))
+                .map(String::strip)
+                .filter(statement -> !statement.isEmpty());
+    }
+
+    private static String read(String file) {
+        try (InputStream in = SchemaMigrator.class.getResourceAsStream("/schema/" + file)) {
+            if (in == null) {
+                throw new IllegalStateException("schema file is missing: " + file);
+            }
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.culver.storage.embedded;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Names each file of an open database that is found damaged, once. Thread-safe. */
+final class DamagedFiles {
+    private static final Logger log = LoggerFactory.getLogger(DamagedFiles.class);
+
+    private static final Pattern FILE = Pattern.compile("[0-9]+\\.(sst|blob)");
+
+    /** The time between two searches, each of which reads all large messages. */
+    private static final Duration SEARCH_PAUSE = Duration.ofDays(1);
+
+    private final Path files;
+    private final Supplier<List<String>> live;
+
+    /** At most one entry for each file of the database. */
+    private final Set<String> named = ConcurrentHashMap.newKeySet();
+
+    private final AtomicLong nextSearch = new AtomicLong(System.nanoTime());
+
+    /**
+     * Knows no damage yet.
+     *
+     * @param live returns the names of the finished files, each after a slash
+     */
+    DamagedFiles(Path files, Supplier<List<String>> live) {
+        this.files = files;
+        this.live = live;
+    }
+
+    /** Takes RocksDB's text for damage. It names tables, but no blob files: those are searched. */
+    void found(String damage) {
+        Matcher file = FILE.matcher(damage);
+        long due = nextSearch.get();
+        long now = System.nanoTime();
+        if (file.find()) {
+            report(file.group(), damage);
+        } else if (now - due >= 0 && nextSearch.compareAndSet(due, now + SEARCH_PAUSE.toNanos())) {
+            Thread.ofPlatform().daemon().name("store-check").start(() -> search(damage));
+        }
+    }
+
+    private void search(String damage) {
+        boolean isAnyDamaged = false;
+        for (String name : live.get()) {
+            if (name.endsWith(".blob") && isDamaged(name.substring(1))) {
+                report(name.substring(1), damage);
+                isAnyDamaged = true;
+            }
+        }
+        if (!isAnyDamaged) {
+            report("", damage);
+        }
+    }
+
+    private boolean isDamaged(String name) {
+        try {
+            return !BlobFile.isSound(files.resolve(name));
+        } catch (NoSuchFileException _) {
+            return live.get().contains("/" + name); // or a compaction has replaced it
+        } catch (IOException _) {
+            return true;
+        }
+    }
+
+    private void report(String name, String damage) {
+        if (named.add(name)) {
+            log.atError()
+                    .addKeyValue("file", files.resolve(name))
+                    .addKeyValue("damage", damage)
+                    .log(
+                            "Store file is damaged and mail in it may be unreadable; verify all accounts");
+        }
+    }
+}

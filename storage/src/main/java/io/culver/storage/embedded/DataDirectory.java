@@ -1,0 +1,107 @@
+package io.culver.storage.embedded;
+
+import io.culver.file.PrivateFiles;
+import io.culver.storage.UnusableStoreException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The data directory of an embedded store: the file {@code FORMAT} has the version of the data,
+ * {@code rocksdb/} the database. Other components may keep files beside them.
+ */
+final class DataDirectory {
+    private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
+
+    /** Increased when older versions could not read the data. */
+    private static final int FORMAT = 2;
+
+    private static final String PREFIX = "culver-store ";
+
+    /** The last format whose file was not synced, so that a power cut could leave it empty. */
+    private static final String UNSYNCED = PREFIX + 2;
+
+    private DataDirectory() {}
+
+    /** Creates the directory if necessary, and checks its format. */
+    static void prepare(Path directory) throws IOException {
+        Path format = directory.resolve("FORMAT");
+        if (Files.notExists(format) && Files.notExists(database(directory))) {
+            create(directory);
+        }
+        if (Files.exists(format) && text(format).chars().allMatch(it -> it == 0)) {
+            log.atWarn()
+                    .addKeyValue("file", format)
+                    .log("FORMAT was empty, as after a power cut, and is written again");
+            PrivateFiles.write(format, UNSYNCED + "\n");
+        }
+        check(format, Files.notExists(format) ? "" : text(format).strip());
+        PrivateFiles.createDirectories(database(directory));
+    }
+
+    /** Creates a directory without a database. */
+    static void create(Path directory) throws IOException {
+        PrivateFiles.createDirectories(directory);
+        PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + FORMAT + "\n");
+    }
+
+    /** The directory of RocksDB's files. */
+    static Path database(Path directory) {
+        return directory.resolve("rocksdb");
+    }
+
+    private static void check(Path file, String format) {
+        int found =
+                format.matches(PREFIX + "[0-9]{1,9}")
+                        ? Integer.parseInt(format.substring(PREFIX.length()))
+                        : 0;
+        if (found > FORMAT) {
+            throw new UnusableStoreException(
+                    "data directory %s was written by a newer Culver (format %d, this one reads %d): run that version; if there was none, %s is damaged"
+                            .formatted(file.getParent(), found, FORMAT, file));
+        }
+        if (found < FORMAT) {
+            throw new UnusableStoreException(
+                    "%s is missing, damaged or not Culver's: if this is your store, its mail is untouched; write the line '%s' into that file"
+                            .formatted(file, PREFIX + FORMAT));
+        }
+    }
+
+    /** The content of a small file, whatever its octets are. */
+    static String text(Path file) throws IOException {
+        return Files.readString(file, StandardCharsets.ISO_8859_1);
+    }
+
+    static boolean hasTables(Path files) throws IOException {
+        return !numbered(files, "[0-9]+\\.sst").isEmpty();
+    }
+
+    /** The files whose names match, in the order of their numbers. */
+    static List<Path> numbered(Path files, String pattern) throws IOException {
+        try (Stream<Path> all = Files.list(files)) {
+            return all.filter(it -> String.valueOf(it.getFileName()).matches(pattern))
+                    .sorted(
+                            Comparator.comparingInt((Path it) -> it.toString().length())
+                                    .thenComparing(Comparator.naturalOrder()))
+                    .toList();
+        }
+    }
+
+    static UnusableStoreException unusable(Path directory, IOException e) {
+        return new UnusableStoreException(
+                "data directory %s cannot be used: check that this user owns its files and may write there (%s)"
+                        .formatted(directory, e),
+                e);
+    }
+
+    static UnusableStoreException inUse(Path directory) {
+        return new UnusableStoreException(
+                "data directory " + directory + " is in use by another process");
+    }
+}

@@ -1,0 +1,125 @@
+package io.culver.storage.embedded;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.CompactRangeOptions;
+import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
+import org.rocksdb.MutableColumnFamilyOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/**
+ * Frees the disk of deleted values in the blob files of a column family. RocksDB's own collection
+ * is off: it moves a quarter of all values at each compaction, even if nothing was deleted, which
+ * for a large store is many times what is written. It also waits for compactions, which a quiet
+ * server does not have.
+ */
+final class DeletedValues implements AutoCloseable {
+    /** Deleted rows for which it is worth looking. */
+    private static final long ROWS_MIN = 512;
+
+    /** The share of deleted rows, and of deleted octets in blob files, that may stay: a quarter. */
+    private static final int SHARE = 4;
+
+    /**
+     * The octets in the oldest blob files that are rewritten at once, if there is room for them.
+     */
+    private static final long REWRITTEN_AT_ONCE = 1L << 30;
+
+    /** A larger part is rewritten at once if otherwise more rounds than this were needed. */
+    private static final int ROUNDS = 32;
+
+    private final RocksDB rocks;
+    private final ColumnFamilyHandle family;
+    private final Path files;
+    private final AtomicLong rows = new AtomicLong();
+    private final CompactRangeOptions everything =
+            new CompactRangeOptions()
+                    .setExclusiveManualCompaction(false)
+                    .setBottommostLevelCompaction(BottommostLevelCompaction.kForce);
+
+    DeletedValues(RocksDB rocks, ColumnFamilyHandle family, Path files) {
+        this.rocks = rocks;
+        this.family = family;
+        this.files = files;
+    }
+
+    /** Counts deleted rows. Returns whether there are enough to {@link #free} their room. */
+    boolean add(int deleted) throws RocksDBException {
+        long enough = Math.max(ROWS_MIN, property("rocksdb.estimate-num-keys") / SHARE);
+        long sum = rows.addAndGet(deleted);
+        return sum >= enough && rows.compareAndSet(sum, 0);
+    }
+
+    /** Takes minutes for a large store. Reads and writes continue meanwhile. */
+    void free() throws RocksDBException {
+        compact(); // deletes blob files in which no value is left, and counts garbage in the others
+        double part = partToRewrite();
+        for (int round = 0; part > 0 && round < 2 * ROUNDS; round++) {
+            setCollection(true, part);
+            try {
+                compact();
+            } finally {
+                setCollection(false, part);
+            }
+            part = partToRewrite();
+        }
+    }
+
+    /** Flushes the write buffers first, those of all column families. */
+    private void compact() throws RocksDBException {
+        rocks.compactRange(family, null, null, everything);
+    }
+
+    /** The share of the blob files to be rewritten next, beginning with the oldest; 0 if none. */
+    private double partToRewrite() throws RocksDBException {
+        long octets = property("rocksdb.live-blob-file-size");
+        long deleted = property("rocksdb.live-blob-file-garbage-size");
+        if (deleted == 0 || deleted * SHARE < octets) {
+            return 0;
+        }
+        long atOnce = Math.min(Math.max(REWRITTEN_AT_ONCE, octets / ROUNDS), freeSpace() / 2);
+        long blobFiles = property("rocksdb.num-blob-files");
+        if (atOnce < octets / blobFiles) {
+            return 0;
+        }
+        double part = Math.min(1.0 / SHARE, (double) atOnce / octets);
+        double oneFile = Math.min(1, 1.01 / blobFiles); // RocksDB rounds down to whole files
+        return Math.max(part, oneFile);
+    }
+
+    private long freeSpace() {
+        try {
+            return Files.getFileStore(files).getUsableSpace();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void setCollection(boolean isOn, double part) throws RocksDBException {
+        rocks.setOptions(
+                family,
+                MutableColumnFamilyOptions.builder()
+                        .setEnableBlobGarbageCollection(isOn)
+                        .setBlobGarbageCollectionAgeCutoff(part)
+                        .build());
+    }
+
+    private long property(String name) throws RocksDBException {
+        return rocks.getLongProperty(family, name);
+    }
+
+    /** Ends {@link #free}, which fails then. */
+    void cancel() {
+        everything.setCanceled(true);
+    }
+
+    @Override
+    public void close() {
+        everything.close();
+    }
+}

@@ -1,0 +1,49 @@
+package io.culver.storage.embedded;
+
+import io.culver.file.DurableFiles;
+import io.culver.file.PrivateFiles;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.storage.StoreBackup;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * Copies an embedded store by a checkpoint of RocksDB: it links the files on the same file system,
+ * and copies them elsewhere. The copy gets its name when it is complete and on the disk.
+ */
+public final class EmbeddedBackup implements StoreBackup {
+    private final Database database;
+
+    public EmbeddedBackup(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public void writeTo(Path directory) {
+        if (Files.exists(directory)) {
+            throw new MailException(MailError.ALREADY_EXISTS, directory + " exists already");
+        }
+        Path part = directory.resolveSibling(directory.getFileName() + ".part");
+        try {
+            PrivateFiles.deleteDirectory(part);
+            DataDirectory.create(part);
+            database.copyTo(DataDirectory.database(part));
+            DurableFiles.rename(part, directory);
+        } catch (IOException e) {
+            throw new MailException(
+                    MailError.UNAVAILABLE,
+                    "The service, which runs as user %s, cannot write %s: %s"
+                            .formatted(System.getProperty("user.name"), directory, reason(e)));
+        }
+    }
+
+    /** Java gives only the path if a permission is missing. */
+    private static String reason(IOException e) {
+        return e instanceof AccessDeniedException denied
+                ? "no permission for " + denied.getFile()
+                : String.valueOf(e.getMessage());
+    }
+}

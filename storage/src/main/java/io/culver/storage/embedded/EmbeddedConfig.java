@@ -1,0 +1,17 @@
+package io.culver.storage.embedded;
+
+import io.culver.model.DataSize;
+import java.nio.file.Path;
+
+/**
+ * Directory and memory of an embedded store.
+ *
+ * @param directory created if it does not exist; used by one process at a time
+ * @param blockCache memory for cached blocks, including the write buffers' share
+ * @param writeBuffers memory for writes that are not in a table file yet
+ */
+public record EmbeddedConfig(Path directory, DataSize blockCache, DataSize writeBuffers) {
+    public static EmbeddedConfig in(Path directory) {
+        return new EmbeddedConfig(directory, DataSize.ofMebibytes(64), DataSize.ofMebibytes(64));
+    }
+}

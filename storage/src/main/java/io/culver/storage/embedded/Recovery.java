@@ -1,0 +1,138 @@
+package io.culver.storage.embedded;
+
+import io.culver.file.DurableFiles;
+import io.culver.file.PrivateFiles;
+import io.culver.storage.LostChanges;
+import io.culver.storage.UnusableStoreException;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Opens an embedded store, unless it lacks changes whose loss nobody has accepted. The file {@code
+ * RESYNC} exists from the moment at which their loss is accepted until no UID can be given again.
+ */
+public final class Recovery implements LostChanges {
+    private static final Logger log = LoggerFactory.getLogger(Recovery.class);
+
+    private final Path directory;
+    private final Path accepted;
+
+    public Recovery(Path directory) {
+        this.directory = directory;
+        this.accepted = directory.resolve("RESYNC");
+    }
+
+    /** Locks the directory, repairs what a crash has left, and opens the database. */
+    public Database open(EmbeddedConfig config) {
+        try {
+            DataDirectory.prepare(directory);
+            LastSync synced =
+                    LastSync.lock(directory).orElseThrow(() -> DataDirectory.inUse(directory));
+            try {
+                prepare(synced);
+                return Database.open(config, synced);
+            } catch (IOException | RuntimeException e) {
+                synced.close();
+                throw e;
+            }
+        } catch (IOException e) {
+            throw DataDirectory.unusable(directory, e);
+        }
+    }
+
+    /** The damage that keeps the store from opening until its loss is accepted, in words. */
+    public Optional<String> undecided() throws IOException {
+        return Inspection.of(DataDirectory.database(directory), LastSync.readFrom(directory))
+                .loss()
+                .filter(Inspection.Loss::needsDecision)
+                .map(Recovery::consequence);
+    }
+
+    private static String consequence(Inspection.Loss loss) {
+        return loss.damage()
+                + "; without it, all later mail and changes of all accounts are lost, although they"
+                + " were acknowledged, and mail programs load all mail anew";
+    }
+
+    /** Accepts the loss, so that the next start succeeds. */
+    public void accept() throws IOException {
+        if (!exist()) {
+            PrivateFiles.write(accepted, "");
+        }
+    }
+
+    /**
+     * Makes the files such that RocksDB finds what is sound, and nothing else.
+     *
+     * @throws UnusableStoreException if the operator must decide first
+     */
+    void prepare(LastSync synced) throws IOException {
+        Inspection found = Inspection.of(DataDirectory.database(directory), synced.number());
+        if (found.loss().isEmpty()) {
+            found.torn().forEach(Recovery::warnOfTornEnd);
+            return;
+        }
+        Inspection.Loss loss = found.loss().get();
+        if (loss.needsDecision() && !exist()) {
+            throw new UnusableStoreException(
+                    "the store is damaged: "
+                            + consequence(loss)
+                            + ": put a sound copy of the file back, restore a backup, or run"
+                            + " 'culver recover --accept-loss' with the same --data");
+        }
+        accept();
+        log.atError()
+                .addKeyValue("damage", loss.damage())
+                .log(
+                        "Store has lost its latest mail and changes; mail programs load all mail anew");
+        cut(loss.dropped());
+        synced.reset();
+    }
+
+    private static void warnOfTornEnd(RecordFile file) {
+        log.atWarn()
+                .addKeyValue("file", file.path())
+                .addKeyValue("octets", file.size() - file.readable())
+                .log("Incomplete end of a file is dropped; a power cut leaves one, unacknowledged");
+    }
+
+    /**
+     * Keeps copies, as they have the text of the lost mail. Begins with the newest log, so that an
+     * interruption leaves no gap between logs.
+     */
+    private void cut(List<RecordFile> logs) throws IOException {
+        for (RecordFile file : logs.reversed()) {
+            Path copy =
+                    PrivateFiles.createDirectories(directory.resolve("damaged"))
+                            .resolve(file.path().getFileName() + "." + file.size());
+            DurableFiles.sync(Files.copy(file.path(), copy, StandardCopyOption.REPLACE_EXISTING));
+            DurableFiles.syncName(copy);
+            try (FileChannel channel = FileChannel.open(file.path(), StandardOpenOption.WRITE)) {
+                channel.truncate(file.equals(logs.getFirst()) ? file.readable() : 0).force(true);
+            }
+        }
+    }
+
+    @Override
+    public boolean exist() {
+        return Files.exists(accepted);
+    }
+
+    @Override
+    public void forget() {
+        try {
+            Files.delete(accepted);
+            DurableFiles.syncName(accepted);
+        } catch (IOException e) {
+            throw DataDirectory.unusable(directory, e);
+        }
+    }
+}

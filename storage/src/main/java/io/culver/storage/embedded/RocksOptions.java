@@ -1,0 +1,132 @@
+package io.culver.storage.embedded;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksObject;
+import org.rocksdb.WriteBufferManager;
+
+/**
+ * RocksDB's options, with limits for memory, open files and logs. They hold native memory and must
+ * outlive the database.
+ */
+final class RocksOptions implements AutoCloseable {
+    /** Leaves most of the usual limit of 1,024 file descriptors to connections. */
+    private static final int OPEN_FILES_MAX = 256;
+
+    /** Bounds the replay after a crash to a few seconds. */
+    private static final long WAL_BYTES_MAX = 256L << 20;
+
+    /** Octets after which the kernel is asked to start writing, so that a sync is short. */
+    private static final long SYNC_STRIDE = 1L << 20;
+
+    private static final long LOG_FILE_BYTES_MAX = 4L << 20;
+
+    private static final int LOG_FILES_MAX = 4;
+
+    private static final double BLOOM_BITS_PER_KEY = 10;
+
+    /** Objects from this size on go to blob files, so that compaction moves only a reference. */
+    private static final long OBJECT_BLOB_MIN = 4 << 10;
+
+    /**
+     * The same for chunks. Small ones stay in the tables, whose blocks are cached; blob files are
+     * not. The kibibyte is for a chunk's header.
+     */
+    private static final long CHUNK_BLOB_MIN = Database.SMALL_CHUNK_OCTETS + (1 << 10);
+
+    private static final long BLOB_FILE_BYTES = 128L << 20;
+
+    private final Deque<RocksObject> owned = new ArrayDeque<>();
+    private final Cache cache;
+    private final DBOptions options;
+
+    RocksOptions(EmbeddedConfig config) {
+        RocksDB.loadLibrary();
+        cache = own(new LRUCache(config.blockCache().octets()));
+        var writeBuffers = own(new WriteBufferManager(config.writeBuffers().octets(), cache));
+        options =
+                own(new DBOptions())
+                        .setCreateIfMissing(true)
+                        .setCreateMissingColumnFamilies(true)
+                        // Tables of one moment, so that any beginning of the log fits to them.
+                        .setAtomicFlush(true)
+                        .setMaxOpenFiles(OPEN_FILES_MAX)
+                        .setMaxTotalWalSize(WAL_BYTES_MAX)
+                        .setWalBytesPerSync(SYNC_STRIDE)
+                        .setBytesPerSync(SYNC_STRIDE)
+                        .setWriteBufferManager(writeBuffers)
+                        .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                        .setMaxLogFileSize(LOG_FILE_BYTES_MAX)
+                        .setKeepLogFileNum(LOG_FILES_MAX);
+    }
+
+    DBOptions database() {
+        return options;
+    }
+
+    /** The column families in the order of {@link ColumnFamily}. */
+    List<ColumnFamilyDescriptor> families() {
+        List<ColumnFamilyDescriptor> families = new ArrayList<>();
+        for (ColumnFamily family : ColumnFamily.values()) {
+            families.add(new ColumnFamilyDescriptor(family.storedName(), options(family)));
+        }
+        return families;
+    }
+
+    private ColumnFamilyOptions options(ColumnFamily family) {
+        return switch (family) {
+            case DEFAULT, LOG, DIRECTORY, INDEX ->
+                    options().setCompressionType(CompressionType.LZ4_COMPRESSION);
+            case META ->
+                    options()
+                            .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                            .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
+            case OBJECT ->
+                    inBlobFiles(options(), OBJECT_BLOB_MIN)
+                            .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+            // Large chunks are compressed already.
+            case CHUNK ->
+                    inBlobFiles(options(), CHUNK_BLOB_MIN)
+                            .setBlobCompressionType(CompressionType.NO_COMPRESSION);
+        };
+    }
+
+    private ColumnFamilyOptions options() {
+        var table =
+                new BlockBasedTableConfig()
+                        .setBlockCache(cache)
+                        .setCacheIndexAndFilterBlocks(true)
+                        .setPinL0FilterAndIndexBlocksInCache(true)
+                        .setFilterPolicy(own(new BloomFilter(BLOOM_BITS_PER_KEY)));
+        return own(new ColumnFamilyOptions()).setTableFormatConfig(table);
+    }
+
+    private static ColumnFamilyOptions inBlobFiles(ColumnFamilyOptions options, long octetsMin) {
+        return options.setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setEnableBlobFiles(true)
+                .setMinBlobSize(octetsMin)
+                .setBlobFileSize(BLOB_FILE_BYTES); // DeletedValues collects garbage
+    }
+
+    private <T extends RocksObject> T own(T object) {
+        owned.push(object);
+        return object;
+    }
+
+    @Override
+    public void close() {
+        owned.forEach(RocksObject::close);
+    }
+}
