@@ -36,7 +36,8 @@
 
   <properties>
     <!-- Most tests end before the optimizing compiler pays off: on two cores they take a fifth less time without it. -->
-    <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1</culver.tests.jvm>
+    <!-- .mvn/jvm.config does the same for Maven, which loads Error Prone anew for each compilation. -->
+    <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=200m</culver.tests.jvm>
     <!-- Simulations run virtual threads on a scheduler of their own, and leave most of them unfinished. -->
     <culver.simulation.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</culver.simulation.jvm>
     <!-- Tests that take minutes are left to ./mvnw -Pproofs verify: see docs/testing.md. -->

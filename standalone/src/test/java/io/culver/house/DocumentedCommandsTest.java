@@ -16,6 +16,7 @@ import picocli.CommandLine;
 class DocumentedCommandsTest {
     private static final Pattern COMMAND = Pattern.compile("\\./culver((?: +[^\\s`#|&]+)+)");
 
+    private final CommandLine program = Culver.commandLine();
     private final SourceTree tree = SourceTree.here();
 
     @Test
@@ -42,8 +43,8 @@ class DocumentedCommandsTest {
         assertFalse(isKnown(List.of("account", "quota", "ada", "--store", "20G")));
     }
 
-    private static boolean isKnown(List<String> words) {
-        CommandLine command = Culver.commandLine();
+    private boolean isKnown(List<String> words) {
+        CommandLine command = program;
         for (String word : words) {
             CommandLine next = command.getSubcommands().get(word);
             if (next == null) {

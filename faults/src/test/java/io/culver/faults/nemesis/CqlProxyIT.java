@@ -50,6 +50,7 @@ class CqlProxyIT {
             assertEquals(3, session.execute(list.bind()).all().size());
             assertFalse(held.isDone());
             assertTrue(proxy.traffic().total().octets() > 0);
+            var _ = session.forceCloseAsync(); // close() would wait for the held request
         }
     }
 
