@@ -60,7 +60,9 @@ final class NodeCases {
         List<Integer> sizes = sizes(trial);
         List<Cost> costs = new ArrayList<>();
         for (int nodes : sizes) {
-            CulverCluster cluster = trial.cluster(new CulverCluster.Size(nodes, 0, nodes, 1));
+            // A single front end saves calls: all sessions of an account share what changed.
+            int frontEnds = Math.max(2, nodes);
+            CulverCluster cluster = trial.cluster(new CulverCluster.Size(nodes, 0, frontEnds, 1));
             cluster.set("warm-up", false);
             if (trial.options().checkout().isEmpty()) {
                 cluster.mailboxes().forEach(it -> ChangeCases.joinFast(trial, it));
