@@ -1,14 +1,14 @@
 package io.culver.perf;
 
+import java.nio.file.Files;
 import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
-import io.culver.perf.report.ResultsPage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** {@code perf/run}: measures, prints the figures and writes them to the {@link ResultsPage}. */
+/** {@code perf/run}: measures, prints the figures and keeps them as {@link KeptResults}. */
 public final class Benchmark {
     private static final int USAGE_ERROR = 2;
 
@@ -43,7 +43,7 @@ public final class Benchmark {
 
     private void run() throws IOException, InterruptedException {
         Map<String, String> setting = Machine.setting(options.command());
-        KeptResults kept = KeptResults.of(home);
+        KeptResults kept = KeptResults.of(home, options.command());
         System.out.println("After each measure, " + kept + " has the results so far.");
         try (var servers = new BenchmarkServers(home, directory, options);
                 Measurements measurements = measurements(servers)) {
@@ -51,13 +51,13 @@ public final class Benchmark {
             measurements.measureAll(() -> kept.replace(measurements.results(setting)));
             String results = measurements.results(setting);
             System.out.println("\n" + results);
-            System.out.println(ResultsPage.of(home).replace(options.command(), results));
+            kept.finish(results);
         }
     }
 
     private Measurements measurements(BenchmarkServers servers) throws IOException {
         return options.isGrowth()
-                ? new GrowthRun(servers, options, home.resolve("perf/results"))
+                ? new GrowthRun(servers, options, Files.createDirectories(KeptResults.folder(home)))
                 : new BenchmarkRun(servers, options);
     }
 }

@@ -20,8 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Checks the documents: no line is too long, no prose except decisions has a date, and each link
- * has a target. Blocks that a program writes into perf/results/README.md may have dates and wide
- * tables.
+ * has a target.
  */
 class DocumentsTest {
     /** Also applies to tables: wider ones are split or shortened. */
@@ -84,28 +83,15 @@ class DocumentsTest {
                                 "`./culver account restore ada --at 2026-11-23`",
                                 "    culver account history ada --since 2026-11-20",
                                 "2026-11-23 · accepted",
-                                "<!-- embedded -->",
-                                wide + " 2026-11-23",
-                                "<!-- end -->",
                                 "after it, since 2026-12"));
         assertEquals(List.of(2), numbers(overlong(page)));
-        assertEquals(List.of(4, 5, 8, 12), numbers(dated(page)));
+        assertEquals(List.of(4, 5, 8, 9), numbers(dated(page)));
     }
 
     @Test
     void eachPageHasOneTitle() {
         assertNone(page ->
                 page.titles() == 1 ? List.of() : List.of(new Line(1, page.titles() + " titles")));
-    }
-
-    @Test
-    void onlyTheResultsAreGenerated() {
-        List<String> generated =
-                tree.markdownFiles().stream()
-                        .filter(file -> MarkdownPage.read(file).hasGeneratedBlocks())
-                        .map(tree::name)
-                        .toList();
-        assertEquals(List.of("perf/results/README.md"), generated);
     }
 
     @Test
@@ -205,7 +191,7 @@ class DocumentsTest {
     }
 
     private static List<Line> overlong(MarkdownPage page) {
-        return page.written().stream()
+        return page.numbered().stream()
                 .filter(line -> line.text().codePoints().count() > MAX_COLUMNS)
                 .toList();
     }

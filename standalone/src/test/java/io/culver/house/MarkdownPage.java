@@ -8,10 +8,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** A page of the documentation. */
 record MarkdownPage(List<String> lines) {
-    private static final Pattern BLOCK = Pattern.compile("<!-- (.+) -->");
     private static final Pattern CODE = Pattern.compile("`[^`]*`");
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("#+ (.*)");
@@ -27,30 +27,15 @@ record MarkdownPage(List<String> lines) {
         return new MarkdownPage(SourceTree.lines(file));
     }
 
-    /** All lines outside generated blocks, which begin with a command in a comment. */
-    List<Line> written() {
-        List<Line> written = new ArrayList<>();
-        boolean isGenerated = false;
-        for (int i = 0; i < lines.size(); i++) {
-            var block = BLOCK.matcher(lines.get(i));
-            if (block.matches()) {
-                isGenerated = !block.group(1).equals("end");
-            } else if (!isGenerated) {
-                written.add(new Line(i + 1, lines.get(i)));
-            }
-        }
-        return written;
+    List<Line> numbered() {
+        return IntStream.range(0, lines.size()).mapToObj(i -> new Line(i + 1, lines.get(i))).toList();
     }
 
-    boolean hasGeneratedBlocks() {
-        return lines.stream().anyMatch(line -> BLOCK.matcher(line).matches());
-    }
-
-    /** The written lines outside code: commands and examples may contain anything. */
+    /** The lines outside code: commands and examples may contain anything. */
     List<Line> prose() {
         List<Line> prose = new ArrayList<>();
         boolean isCode = false;
-        for (Line line : written()) {
+        for (Line line : numbered()) {
             if (line.text().stripLeading().startsWith("```")) {
                 isCode = !isCode;
             } else if (!isCode && !line.text().startsWith("    ")) {

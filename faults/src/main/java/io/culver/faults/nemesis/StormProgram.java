@@ -9,7 +9,7 @@ import io.culver.faults.storm.Storm;
 import io.culver.faults.storm.StormClock;
 import io.culver.faults.storm.StormSetting;
 import io.culver.perf.report.Machine;
-import io.culver.perf.report.ResultsPage;
+import io.culver.perf.report.KeptResults;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -142,7 +142,7 @@ public final class StormProgram {
                         .map(it -> it.substring(COMMAND.length()))
                         .findFirst();
         if (command.isPresent()) {
-            System.out.println(ResultsPage.of(home).replace(command.get(), summary));
+            KeptResults.of(home, command.get()).finish(summary);
         }
         return verdict;
     }

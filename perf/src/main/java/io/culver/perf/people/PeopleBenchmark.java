@@ -12,7 +12,7 @@ import io.culver.perf.day.Servers;
 import io.culver.perf.day.Times;
 import io.culver.perf.day.Trust;
 import io.culver.perf.report.Machine;
-import io.culver.perf.report.ResultsPage;
+import io.culver.perf.report.KeptResults;
 import io.culver.perf.server.Certificate;
 import io.culver.perf.server.CulverRoles;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -74,7 +74,7 @@ public final class PeopleBenchmark {
         setting.forEach((key, value) -> text.append("- **%s**: %s\n".formatted(key, value)));
         text.append(benchmark.measure(home, Path.of(arguments[1])));
         System.out.println("\n" + text);
-        System.out.println(ResultsPage.of(home).replace(command, text.toString()));
+        KeptResults.of(home, command).finish(text.toString());
         System.exit(0); // idle connections need not be closed one by one
     }
 

@@ -46,7 +46,7 @@ public final class ScaleProgram {
             return USAGE_ERROR;
         }
         Map<String, String> setting = Machine.setting(options.command());
-        var report = new ScaleReport(home, options.command(), setting);
+        var report = new ScaleReport(home, setting);
         var build = CulverBuild.of(options.checkout().orElse(home));
         NodeSetting node =
                 Trial.isLargeMachine()
@@ -56,7 +56,7 @@ public final class ScaleProgram {
         try (CassandraNode cassandra = CassandraNode.start(node)) {
             new ScaleRun(options, home, directory, build, cassandra).run(report::add);
         }
-        System.out.println(report.publish());
+        System.out.println(report.forTheUser());
         return report.isMet() ? 0 : 1;
     }
 

@@ -1,7 +1,6 @@
 package io.culver.perf.scale;
 
 import io.culver.perf.report.LinePlot;
-import io.culver.perf.report.ResultsPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,14 +13,12 @@ import java.util.Map;
 /** The report of a run as Markdown, with its plots beside it. */
 final class ScaleReport {
     private final Path home;
-    private final String command;
     private final Map<String, String> setting;
     private final long begin = System.nanoTime();
     private final Map<ScaleCase, Findings> cases = new EnumMap<>(ScaleCase.class);
 
-    ScaleReport(Path home, String command, Map<String, String> setting) {
+    ScaleReport(Path home, Map<String, String> setting) {
         this.home = home;
-        this.command = command;
         this.setting = new LinkedHashMap<>(setting);
     }
 
@@ -47,14 +44,10 @@ final class ScaleReport {
         return cases.values().stream().allMatch(Findings::isMet);
     }
 
-    /** Writes the block of the results page, if it has one. Returns the report for the user. */
-    synchronized String publish() throws IOException {
-        ResultsPage page = ResultsPage.of(home);
-        if (page.has(command)) {
-            drawInto(home.resolve("perf/results"));
-        }
-        return "\n%s\n%s has this report with its plots\n%s"
-                .formatted(text(), kept(home).resolve("README.md"), page.replace(command, text()));
+    /** The report for the user, and where it is kept. */
+    synchronized String forTheUser() {
+        return "\n%s\n%s has this report with its plots"
+                .formatted(text(), kept(home).resolve("README.md"));
     }
 
     private void drawInto(Path folder) throws IOException {

@@ -3,12 +3,12 @@ package io.culver.perf.service;
 import io.culver.perf.report.Machine;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
-import io.culver.perf.report.ResultsPage;
+import io.culver.perf.report.KeptResults;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** {@code perf/service}: runs one measure, and writes its figures to the {@link ResultsPage}. */
+/** {@code perf/service}: runs one measure, and keeps its figures as {@link KeptResults}. */
 public final class ServiceBenchmark {
     /** The column of Culver's figures. */
     static final String OURS = "Culver";
@@ -53,7 +53,7 @@ public final class ServiceBenchmark {
         measurement.run(report);
         String results = new MarkdownTable(OURS).write(setting, report);
         System.out.println("\n" + results);
-        System.out.println(ResultsPage.of(Path.of(arguments[0])).replace(command, results));
+        KeptResults.of(Path.of(arguments[0]), command).finish(results);
         System.exit(0); // the services' threads may still run
     }
 

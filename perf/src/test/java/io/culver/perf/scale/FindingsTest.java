@@ -48,18 +48,17 @@ class FindingsTest {
     }
 
     @Test
-    void theReportReplacesItsBlockAndDrawsBesideIt(@TempDir Path home) throws IOException {
-        Path page = Files.createDirectories(home.resolve("perf/results")).resolve("README.md");
-        Files.writeString(page, "<!-- perf/scale -->\nstale\n<!-- end -->\n");
+    void theReportIsKeptWithItsPlots(@TempDir Path home) throws IOException {
+        Path page = Files.createDirectories(ScaleReport.kept(home)).resolve("README.md");
+        Files.writeString(page, "stale");
         var plot = new LinePlot("Reads & writes", "seconds");
         plot.add("reads", 0, 0);
         plot.add("reads", 10, 5);
         small.add(plot);
         small.none("loads", 3);
-        var report = new ScaleReport(home, "perf/scale", Map.of());
+        var report = new ScaleReport(home, Map.of());
 
         report.add(small);
-        var _ = report.publish();
 
         String text = Files.readString(page);
         assertFalse(report.isMet() || text.contains("stale"), text);
