@@ -1,9 +1,9 @@
 package io.culver.perf;
 
-import java.nio.file.Files;
 import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -28,7 +28,9 @@ record MarkdownPage(List<String> lines) {
     }
 
     List<Line> numbered() {
-        return IntStream.range(0, lines.size()).mapToObj(i -> new Line(i + 1, lines.get(i))).toList();
+        return IntStream.range(0, lines.size())
+                .mapToObj(i -> new Line(i + 1, lines.get(i)))
+                .toList();
     }
 
     /** The lines outside code: commands and examples may contain anything. */

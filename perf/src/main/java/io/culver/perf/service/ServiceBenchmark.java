@@ -1,9 +1,9 @@
 package io.culver.perf.service;
 
+import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
-import io.culver.perf.report.KeptResults;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
