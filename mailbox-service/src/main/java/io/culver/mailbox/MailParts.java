@@ -3,6 +3,7 @@ package io.culver.mailbox;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
+import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
@@ -15,9 +16,11 @@ import io.culver.mailbox.grpc.ChangesGrpcService;
 import io.culver.mailbox.grpc.FiltersGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
+import io.culver.mailbox.grpc.OperationsGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.operation.api.Services;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.OrderMessages;
 import io.culver.mailbox.search.SearchMessages;
@@ -46,6 +49,7 @@ final class MailParts {
     private final Accounts accounts;
     private final AccountStore accountStore;
     private final Groups groups;
+    private final RevokedLogins revokedLogins;
     private final ExecutorService threads;
     private final Streaming streaming;
     private final NewMailNotices notices;
@@ -63,6 +67,7 @@ final class MailParts {
         accounts = accountService.accounts();
         accountStore = accountService.store();
         groups = accounts.groups();
+        revokedLogins = accountService.revokedLogins();
         threads = node.threads().calls();
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
@@ -101,12 +106,14 @@ final class MailParts {
     }
 
     List<BindableService> forOperators() {
+        var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
+                new OperationsGrpcService(new Services(accounts, revokedLogins, restoreMail)),
                 new AdministrationGrpcService(
                         accounts,
                         new MailSettings(accounts, owners, node.random()),
                         new VerifyAccount(owners, store, damages),
-                        new RestoreMail(owners, store.messages(), notices, node.random()),
+                        restoreMail,
                         new AccountHistory(owners, groups),
                         store.backup(),
                         streaming,

@@ -17,6 +17,7 @@ import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
 import io.culver.proto.mailbox.v1.RememberRequest;
+import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.search.v1.QueryRequest;
@@ -55,6 +56,7 @@ class ContractTest {
                     AuthenticateRequest.getDescriptor().getFile(),
                     GrantClaims.getDescriptor().getFile(),
                     AddToGroupRequest.getDescriptor().getFile(),
+                    RunRequest.getDescriptor().getFile(),
                     RememberRequest.getDescriptor().getFile(),
                     ListRequest.getDescriptor().getFile(),
                     AppendRequest.getDescriptor().getFile(),

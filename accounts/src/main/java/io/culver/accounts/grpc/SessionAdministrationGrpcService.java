@@ -5,7 +5,6 @@ import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.proto.NameCodec;
 import io.culver.proto.SessionCodec;
@@ -17,7 +16,6 @@ import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
 import io.culver.proto.server.Streams;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** The gRPC service {@code culver.mailbox.v1.SessionAdministration}. */
@@ -71,18 +69,12 @@ public final class SessionAdministrationGrpcService
                 request.getLogin().isEmpty()
                         ? new SessionFilter.Named(request.getSession())
                         : ofAccount(request.getLogin());
-        var selected = new AtomicInteger();
-        int silent = sessions.list(filter, page -> selected.addAndGet(page.size()));
-        if (filter instanceof SessionFilter.OfAccount(var account)) {
-            logins.ended(account);
-        } else {
-            sessions.end(filter, SessionEndReason.OPERATOR);
-        }
+        RevokedLogins.Ended ended = logins.end(filter);
         Unary.answer(
                 response,
                 EndSessionsResponse.newBuilder()
-                        .setEnded(selected.get())
-                        .setSilentFrontEnds(silent)
+                        .setEnded(ended.sessions())
+                        .setSilentFrontEnds(ended.silentFrontEnds())
                         .build());
     }
 

@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Ends sessions whose credential or account is no longer valid, or that the operator ends: at once
@@ -34,9 +35,19 @@ public final class RevokedLogins implements AccessChange.Listener {
         end(account, credential, SessionEndReason.CREDENTIAL_REVOKED);
     }
 
-    /** Ends all sessions of an account, whose users can log in again. */
-    public void ended(AccountId account) {
-        endAll(account, SessionEndReason.OPERATOR);
+    /** The number of ended sessions, and of front ends that did not respond. */
+    public record Ended(int sessions, int silentFrontEnds) {}
+
+    /** Ends sessions for the operator. Their users can log in again. */
+    public Ended end(SessionFilter filter) {
+        var selected = new AtomicInteger();
+        int silent = sessions.list(filter, page -> selected.addAndGet(page.size()));
+        if (filter instanceof SessionFilter.OfAccount(var account)) {
+            endAll(account, SessionEndReason.OPERATOR);
+        } else {
+            sessions.end(filter, SessionEndReason.OPERATOR);
+        }
+        return new Ended(selected.get(), silent);
     }
 
     private void end(AccountId account, String credential, SessionEndReason reason) {

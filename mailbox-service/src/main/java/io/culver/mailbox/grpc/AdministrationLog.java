@@ -2,14 +2,20 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.culver.mailbox.operation.api.Audit;
+import io.culver.mailbox.operation.api.Operation;
+import io.culver.model.MailException;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountsRequest;
 import io.culver.proto.mailbox.v1.AddAccountsResponse;
+import io.culver.proto.mailbox.v1.OperationsGrpc;
+import io.culver.proto.mailbox.v1.RunRequest;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
@@ -27,11 +33,12 @@ import java.util.regex.Pattern;
  */
 public final class AdministrationLog implements ServerInterceptor {
     private static final Pattern WORD = Pattern.compile("(?<=[a-z])(?=[A-Z])");
+    private static final Pattern ACTION = Pattern.compile("[a-z-]{1,40}");
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        var logged = new LoggedCall<>(call);
+        var logged = new LoggedCall<>(call, action(call.getMethodDescriptor(), headers));
         return new SimpleForwardingServerCallListener<>(next.startCall(logged, headers)) {
             @Override
             public void onMessage(Q request) {
@@ -44,6 +51,9 @@ public final class AdministrationLog implements ServerInterceptor {
                 if (request instanceof AddAccountsRequest many) {
                     logged.newAccounts = many.getAccountsList();
                 }
+                if (request instanceof RunRequest run) {
+                    logged.name(run);
+                }
                 super.onMessage(request);
             }
 
@@ -53,6 +63,18 @@ public final class AdministrationLog implements ServerInterceptor {
                 super.onCancel();
             }
         };
+    }
+
+    /** Such as {@code set-password}. */
+    private static String action(MethodDescriptor<?, ?> method, Metadata headers) {
+        String announced = headers.get(OperationsGrpcService.ACTION);
+        if (OperationsGrpc.SERVICE_NAME.equals(method.getServiceName())
+                && announced != null
+                && ACTION.matcher(announced).matches()) {
+            return announced;
+        }
+        String name = Objects.requireNonNull(method.getBareMethodName());
+        return WORD.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
     }
 
     /** A field of a request; empty if the request does not have it. */
@@ -66,14 +88,31 @@ public final class AdministrationLog implements ServerInterceptor {
 
     private static final class LoggedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         private final AtomicBoolean hasEnded = new AtomicBoolean();
+        private volatile String action;
         private volatile String account = "";
         private volatile String newName = "";
         private volatile String group = "";
         private volatile String moved = "";
         private volatile List<AddAccountsRequest.NewAccount> newAccounts = List.of();
 
-        LoggedCall(ServerCall<Q, R> call) {
+        LoggedCall(ServerCall<Q, R> call, String action) {
             super(call);
+            this.action = action;
+        }
+
+        void name(RunRequest request) {
+            try {
+                OperationsGrpcService.decode(request).map(Operation::audit).ifPresent(this::name);
+            } catch (MailException _) {
+                // the service refuses these arguments, which is logged
+            }
+        }
+
+        private void name(Audit audit) {
+            action = audit.action();
+            account = audit.account();
+            newName = audit.newName();
+            group = audit.group();
         }
 
         /** The first message of a moved account has its names, the last one its login name. */
@@ -87,7 +126,7 @@ public final class AdministrationLog implements ServerInterceptor {
         void end(String result) {
             if (hasEnded.compareAndSet(false, true)) {
                 boolean isSuccess = result.equals(Status.Code.OK.name());
-                log(action(), isSuccess, isSuccess ? "" : result, account);
+                log(action, isSuccess, isSuccess ? "" : result, account);
             }
         }
 
@@ -116,12 +155,6 @@ public final class AdministrationLog implements ServerInterceptor {
                 }
             }
             super.sendMessage(response);
-        }
-
-        /** Such as {@code set-password}. */
-        private String action() {
-            String method = Objects.requireNonNull(getMethodDescriptor().getBareMethodName());
-            return WORD.matcher(method).replaceAll("-").toLowerCase(Locale.ROOT);
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.culver.standalone.administration;
 
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.operation.UndeleteAccount;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -16,25 +17,19 @@ import io.culver.proto.QuotaCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
-import io.culver.proto.mailbox.v1.AddAliasRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.BackUpRequest;
 import io.culver.proto.mailbox.v1.DeleteAccountRequest;
-import io.culver.proto.mailbox.v1.DisableAccountRequest;
-import io.culver.proto.mailbox.v1.EnableAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountResponse;
 import io.culver.proto.mailbox.v1.ListAccountsRequest;
 import io.culver.proto.mailbox.v1.ListAccountsResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.QuotaRequest;
-import io.culver.proto.mailbox.v1.RemoveAliasRequest;
-import io.culver.proto.mailbox.v1.RenameAccountRequest;
 import io.culver.proto.mailbox.v1.RenewUidValidityRequest;
 import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.proto.mailbox.v1.SetQuotaRequest;
 import io.culver.proto.mailbox.v1.SetRetentionRequest;
-import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountResponse;
 import io.culver.standalone.administration.netty.LocalConnection;
@@ -190,52 +185,7 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
     }
 
     public void undeleteAccount(LoginName login) {
-        var request = UndeleteAccountRequest.newBuilder().setLogin(login.value()).build();
-        var _ = ServiceCalls.change(() -> calls().undeleteAccount(request));
-    }
-
-    /** Refuses all logins to an account, or accepts them again. */
-    public void setDisabled(LoginName login, boolean isDisabled) {
-        if (isDisabled) {
-            var request = DisableAccountRequest.newBuilder().setLogin(login.value()).build();
-            var _ = ServiceCalls.change(() -> calls().disableAccount(request));
-        } else {
-            var request = EnableAccountRequest.newBuilder().setLogin(login.value()).build();
-            var _ = ServiceCalls.change(() -> calls().enableAccount(request));
-        }
-    }
-
-    /**
-     * Gives an account another login name.
-     *
-     * @param keepsOld whether the old name becomes an alias
-     */
-    public void rename(LoginName login, LoginName next, boolean keepsOld) {
-        var request =
-                RenameAccountRequest.newBuilder()
-                        .setLogin(login.value())
-                        .setNewLogin(next.value())
-                        .setKeepAsAlias(keepsOld)
-                        .build();
-        var _ = ServiceCalls.change(() -> calls().renameAccount(request));
-    }
-
-    public void addAlias(LoginName login, LoginName alias) {
-        var request =
-                AddAliasRequest.newBuilder()
-                        .setLogin(login.value())
-                        .setAlias(alias.value())
-                        .build();
-        var _ = ServiceCalls.change(() -> calls().addAlias(request));
-    }
-
-    public void removeAlias(LoginName login, LoginName alias) {
-        var request =
-                RemoveAliasRequest.newBuilder()
-                        .setLogin(login.value())
-                        .setAlias(alias.value())
-                        .build();
-        var _ = ServiceCalls.change(() -> calls().removeAlias(request));
+        var _ = new OperationsClient(channel).run(new UndeleteAccount(login));
     }
 
     @Override

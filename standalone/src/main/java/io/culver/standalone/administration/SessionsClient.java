@@ -4,8 +4,6 @@ import io.culver.model.LoginName;
 import io.culver.model.login.OpenSession;
 import io.culver.proto.SessionCodec;
 import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.EndSessionsRequest;
-import io.culver.proto.mailbox.v1.EndSessionsResponse;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.ListSessionsResponse;
 import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
@@ -13,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lists and ends sessions through the running service. */
+/** Lists sessions through the running service. */
 public final class SessionsClient {
     private final AdministrationClient client;
 
@@ -28,9 +26,6 @@ public final class SessionsClient {
      *     missing
      */
     public record Sessions(List<OpenSession> all, int silentFrontEnds) {}
-
-    /** The number of ended sessions, and of front ends that did not respond. */
-    public record Ended(int sessions, int silentFrontEnds) {}
 
     /** The sessions of an account, or all if none is given. */
     public Sessions list(Optional<LoginName> account) {
@@ -49,21 +44,6 @@ public final class SessionsClient {
             }
             return new Sessions(all, silent);
         });
-    }
-
-    /** Ends the sessions of an account. */
-    public Ended endAll(LoginName account) {
-        return end(EndSessionsRequest.newBuilder().setLogin(account.value()).build());
-    }
-
-    /** Ends the session with this id. */
-    public Ended end(String session) {
-        return end(EndSessionsRequest.newBuilder().setSession(session).build());
-    }
-
-    private Ended end(EndSessionsRequest request) {
-        EndSessionsResponse ended = ServiceCalls.change(() -> calls().endSessions(request));
-        return new Ended(ended.getEnded(), ended.getSilentFrontEnds());
     }
 
     private SessionAdministrationGrpc.SessionAdministrationBlockingStub calls() {

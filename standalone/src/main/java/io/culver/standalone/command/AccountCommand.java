@@ -2,7 +2,6 @@ package io.culver.standalone.command;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.MailboxName;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ListedAccount;
 import io.culver.standalone.administration.PastMailClient;
@@ -10,8 +9,6 @@ import io.culver.transfer.migration.Migrations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.ZoneId;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -19,10 +16,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code culver account}: one method for each subcommand. */
+/** {@code culver account}: one method for each subcommand that is not an operation. */
 @Command(
         name = "account",
         description = "Adds, changes, lists, verifies, deletes and restores accounts.",
@@ -141,72 +137,6 @@ public final class AccountCommand {
     }
 
     @Command(
-            name = "rename",
-            description =
-                    "Gives an account another login name. Its password, mail and aliases stay.")
-    int rename(
-            @Mixin AccountArgument account,
-            @Parameters(index = "1", paramLabel = "NEW-NAME", description = "The new login name.")
-                    String next,
-            @Option(names = "--keep", description = "Keeps the old name as an alias.")
-                    boolean keepsOld) {
-        try (AdministrationClient client = service.connect()) {
-            client.rename(account.login(), new LoginName(next), keepsOld);
-        }
-        return done("account " + account + " renamed to " + next);
-    }
-
-    @Command(
-            name = "alias",
-            description = {
-                "Adds names to an account, or removes them.",
-                "Users can log in with each name of their account."
-            })
-    int alias(
-            @Mixin AccountArgument account,
-            @Parameters(
-                            index = "1..*",
-                            arity = "1..*",
-                            paramLabel = "ALIAS",
-                            description = "Further names, such as ada.king@example.org.")
-                    List<String> aliases,
-            @Option(names = "--remove", description = "Removes these aliases.") boolean isRemoval) {
-        try (AdministrationClient client = service.connect()) {
-            for (String alias : aliases) {
-                if (isRemoval) {
-                    client.removeAlias(account.login(), new LoginName(alias));
-                } else {
-                    client.addAlias(account.login(), new LoginName(alias));
-                }
-                out().println("alias " + alias + (isRemoval ? " removed" : " added"));
-            }
-        }
-        out().flush();
-        return 0;
-    }
-
-    @Command(
-            name = "disable",
-            description = {
-                "Refuses all logins to an account, and ends its sessions.",
-                "Its mail is kept until the account is enabled or deleted."
-            })
-    int disable(@Mixin AccountArgument account) {
-        try (AdministrationClient client = service.connect()) {
-            client.setDisabled(account.login(), true);
-        }
-        return done("account " + account + " disabled");
-    }
-
-    @Command(name = "enable", description = "Accepts logins to a disabled account again.")
-    int enable(@Mixin AccountArgument account) {
-        try (AdministrationClient client = service.connect()) {
-            client.setDisabled(account.login(), false);
-        }
-        return done("account " + account + " enabled");
-    }
-
-    @Command(
             name = "resync",
             description = {
                 "Makes mail programs load all mail of accounts anew, after a backup was restored.",
@@ -267,16 +197,6 @@ public final class AccountCommand {
         return done("account " + account + " deleted");
     }
 
-    @Command(
-            name = "undelete",
-            description = "Restores a deleted account with its password and all its mail.")
-    int undelete(@Mixin AccountArgument account) {
-        try (AdministrationClient client = service.connect()) {
-            client.undeleteAccount(account.login());
-        }
-        return done("account " + account + " restored");
-    }
-
     // Picocli passes null for an option that is not given.
     @Command(
             name = "history",
@@ -301,40 +221,6 @@ public final class AccountCommand {
                             since.time(),
                             TimeArguments.parse(until),
                             out()::println);
-        }
-        out().flush();
-        return 0;
-    }
-
-    @Command(
-            name = "restore",
-            description =
-                    "Restores mailboxes as they were at a time, into new mailboxes below a folder."
-                            + " Existing mail is not changed.",
-            footer = TimeArguments.HELP)
-    int restore(
-            @Mixin AccountArgument account,
-            @Option(
-                            names = "--at",
-                            required = true,
-                            paramLabel = "TIME",
-                            description = "The time whose state is restored.")
-                    String time,
-            @Mixin MailboxOption mailbox,
-            @Option(
-                            names = "--into",
-                            required = true,
-                            paramLabel = "FOLDER",
-                            description = "The mailbox below which the new ones are made.")
-                    String into) {
-        try (AdministrationClient client = service.connect()) {
-            new PastMailClient(client)
-                    .restore(
-                            account.login(),
-                            TimeArguments.parse(time, ZoneId.systemDefault()),
-                            mailbox.name(),
-                            new MailboxName(into))
-                    .forEach((made, count) -> out().printf("%s: %d messages%n", made, count));
         }
         out().flush();
         return 0;

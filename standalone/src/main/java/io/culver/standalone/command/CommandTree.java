@@ -1,12 +1,20 @@
 package io.culver.standalone.command;
 
+import io.culver.mailbox.operation.Operations;
+import io.culver.mailbox.operation.api.OperationType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
-/** All commands below {@code culver}, which picocli gets to know by their annotations. */
+/**
+ * All commands below {@code culver}: classes and methods with picocli's annotations, and {@link
+ * Operations}, each below the command that the first words of its name lead to.
+ */
 public final class CommandTree {
     private static final List<Class<?>> COMMANDS =
             List.of(
@@ -26,7 +34,7 @@ public final class CommandTree {
                     RecoverCommand.class,
                     CertificatesCommand.class);
 
-    /** Subcommands of {@code account} with a class of their own. All others are methods. */
+    /** Subcommands of {@code account} with a class of their own. */
     private static final List<Class<?>> ACCOUNT_COMMANDS =
             List.of(
                     ActsForOthersCommand.class,
@@ -39,6 +47,9 @@ public final class CommandTree {
                     SharedAccountCommand.class,
                     UnpackAccountCommand.class);
 
+    /** A command that is made only when it is needed. */
+    private record Entry(String word, Supplier<CommandLine> command) {}
+
     private CommandTree() {}
 
     /**
@@ -47,37 +58,50 @@ public final class CommandTree {
      * suggestions.
      */
     public static void addTo(CommandLine culver, String... arguments) {
-        add(culver, COMMANDS, List.of(arguments));
+        add(culver, "", List.of(arguments));
     }
 
-    private static void add(
-            CommandLine parent, List<? extends AnnotatedElement> commands, List<String> arguments) {
-        List<? extends AnnotatedElement> named =
+    /**
+     * @param path the words that lead to the parent, each followed by a space
+     */
+    private static void add(CommandLine parent, String path, List<String> arguments) {
+        List<Entry> all = subcommands(parent.getCommand().getClass(), path);
+        List<Entry> named =
                 arguments.isEmpty()
                         ? List.of()
-                        : commands.stream()
-                                .filter(it -> name(it).equals(arguments.getFirst()))
+                        : all.stream()
+                                .filter(it -> it.word().equals(arguments.getFirst()))
                                 .toList();
         List<String> rest = named.isEmpty() ? List.of() : arguments.subList(1, arguments.size());
-        for (AnnotatedElement command : named.isEmpty() ? commands : named) {
-            var added = new CommandLine(command);
+        for (Entry entry : named.isEmpty() ? all : named) {
+            CommandLine added = entry.command().get();
             parent.addSubcommand(added);
-            if (command instanceof Class<?> type) {
-                add(added, subcommands(type), rest);
+            if (added.getCommand().getClass().isAnnotationPresent(Command.class)) {
+                add(added, path + entry.word() + " ", rest);
             }
         }
     }
 
-    private static List<AnnotatedElement> subcommands(Class<?> command) {
-        List<AnnotatedElement> subcommands = new ArrayList<>();
-        if (command == AccountCommand.class) {
-            subcommands.addAll(ACCOUNT_COMMANDS);
+    /** In the order of the help: classes as they are listed, then the others alphabetically. */
+    private static List<Entry> subcommands(Class<?> parent, String path) {
+        List<Entry> others = new ArrayList<>();
+        CommandLine.getCommandMethods(parent, null).forEach(it -> others.add(entry(it)));
+        for (OperationType type : Operations.ALL) {
+            String word = type.name().substring(type.name().lastIndexOf(' ') + 1);
+            if (type.name().equals(path + word)) {
+                others.add(new Entry(word, () -> OperationCommand.of(type, word)));
+            }
         }
-        subcommands.addAll(CommandLine.getCommandMethods(command, null));
-        return subcommands;
+        others.sort(Comparator.comparing(Entry::word));
+        List<Class<?>> classes =
+                path.isEmpty()
+                        ? COMMANDS
+                        : parent == AccountCommand.class ? ACCOUNT_COMMANDS : List.of();
+        return Stream.concat(classes.stream().map(CommandTree::entry), others.stream()).toList();
     }
 
-    private static String name(AnnotatedElement command) {
-        return command.getAnnotation(Command.class).name();
+    private static Entry entry(AnnotatedElement command) {
+        String word = command.getAnnotation(Command.class).name();
+        return new Entry(word, () -> new CommandLine(command));
     }
 }

@@ -2,6 +2,7 @@ package io.culver.standalone.command;
 
 import io.culver.standalone.administration.AdministrationClient;
 import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
@@ -22,5 +23,10 @@ final class RunningService {
 
     AdministrationClient connect() {
         return AdministrationClient.open(data);
+    }
+
+    /** Connects for a command that has or inherits this option. */
+    static AdministrationClient connect(CommandSpec command) {
+        return AdministrationClient.open(command.findOption("--data").getValue());
     }
 }

@@ -1,8 +1,6 @@
 package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.login.OpenSession;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.SessionsClient;
@@ -22,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code culver session}: lists and ends sessions. */
+/** {@code culver session}: lists sessions. {@code end} is an operation. */
 @Command(
         name = "session",
         description = "Lists and ends the sessions at all front ends.",
@@ -95,41 +93,6 @@ public final class SessionCommand {
 
     private static Instant since(OpenSession session, Instant now) {
         return now.minus(session.age()).truncatedTo(ChronoUnit.SECONDS);
-    }
-
-    @Command(
-            name = "end",
-            description = {
-                "Disconnects the clients of an account, or one client.",
-                "They can log in again. To keep them out, change the password or disable the"
-                        + " account, which also ends its sessions."
-            })
-    int end(
-            @Parameters(paramLabel = "NAME|ID", description = "The account, or the session's id.")
-                    String selected) {
-        SessionsClient.Ended ended;
-        try (AdministrationClient client = service.connect()) {
-            ended = end(new SessionsClient(client), selected);
-        }
-        out().println("sessions ended: " + ended.sessions());
-        return done(ended.silentFrontEnds());
-    }
-
-    private static SessionsClient.Ended end(SessionsClient sessions, String selected) {
-        try {
-            return sessions.endAll(new LoginName(selected));
-        } catch (MailException refusal) {
-            if (refusal.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw refusal;
-            }
-            SessionsClient.Ended ended = sessions.end(selected);
-            if (ended.sessions() == 0 && ended.silentFrontEnds() == 0) {
-                throw new MailException(
-                        MailError.NO_SUCH_ACCOUNT,
-                        "no account or session has the name " + selected);
-            }
-            return ended;
-        }
     }
 
     /** Returns the exit code: 1 if a front end did not respond. */

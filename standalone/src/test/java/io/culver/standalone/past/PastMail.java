@@ -1,5 +1,6 @@
 package io.culver.standalone.past;
 
+import io.culver.mailbox.operation.RestoreMailboxes;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.QuotaResource;
@@ -8,7 +9,7 @@ import io.culver.model.Secret;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.PastMailClient;
+import io.culver.standalone.administration.OperationsClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import java.net.InetSocketAddress;
@@ -101,12 +102,11 @@ final class PastMail {
         try (ImapClient alice = logIn(server, ALICE)) {
             Instant before = Instant.now();
             run(alice, "SELECT Offers", "UID STORE 2:4 +FLAGS (\\Deleted)", "EXPUNGE");
-            new PastMailClient(administration)
-                    .restore(
-                            new LoginName(ALICE),
-                            before,
-                            Optional.of(new MailboxName("Offers")),
-                            new MailboxName("Restored"));
+            var offers = Optional.of(new MailboxName("Offers"));
+            var restore =
+                    new RestoreMailboxes(
+                            new LoginName(ALICE), before, offers, new MailboxName("Restored"));
+            var _ = new OperationsClient(administration.channel()).run(restore);
         }
     }
 

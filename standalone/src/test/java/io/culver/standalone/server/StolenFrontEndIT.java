@@ -33,6 +33,7 @@ import io.culver.proto.mailbox.v1.LimitAdministrationGrpc;
 import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.SearchAdministrationGrpc;
 import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
@@ -113,6 +114,7 @@ class StolenFrontEndIT {
                     GroupAdministrationGrpc.getServiceDescriptor(),
                     LimitAdministrationGrpc.getServiceDescriptor(),
                     LoginAdministrationGrpc.getServiceDescriptor(),
+                    OperationsGrpc.getServiceDescriptor(),
                     SearchAdministrationGrpc.getServiceDescriptor(),
                     SessionAdministrationGrpc.getServiceDescriptor(),
                     SearchGrpc.getServiceDescriptor(),

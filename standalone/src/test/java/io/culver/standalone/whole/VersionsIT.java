@@ -3,6 +3,7 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.standalone.Culver;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.transcript.Transcripts;
@@ -104,6 +105,28 @@ class VersionsIT {
             assertEquals(List.of("alice"), runEarlier(data, "account", "list"));
         }
         assertTrue(Files.readString(export.resolve("INBOX.mbox")).contains("Subject: hello"));
+    }
+
+    /** These commands are operations, and the earlier server has no {@code Operations.Run}. */
+    @Test
+    void earlierServer() throws IOException, InterruptedException {
+        String data = "--data=" + folder.resolve("server");
+        String port = "--port=" + CulverProcess.freePort();
+        try (var _ = startEarlier("serve", data, port, "--insecure-plaintext-login")) {
+            assertEquals(0, Culver.run("account", "add", "ada", "--password=first", data));
+            String now = "--at=" + Instant.now();
+            assertEquals(0, Culver.run("account", "restore", "ada", now, "--into=Then", data));
+            assertEquals(0, Culver.run("message", "undelete", "ada", "--into=Back", data));
+            assertEquals(0, Culver.run("account", "delete", "ada", data));
+            assertEquals(0, Culver.run("account", "undelete", "ada", data));
+
+            int exit = version == EarlierVersion.FIRST ? 1 : 0; // it has none of the following
+            assertEquals(exit, Culver.run("account", "rename", "ada", "king", "--keep", data));
+            assertEquals(exit, Culver.run("account", "alias", "ada", "countess", data));
+            assertEquals(exit, Culver.run("group", "add", "staff", "countess", data));
+            assertEquals(exit, Culver.run("session", "end", "ada", data));
+            assertEquals(exit, Culver.run("account", "disable", "ada", data));
+        }
     }
 
     /** Runs a command that must succeed, and returns the lines that it prints. */

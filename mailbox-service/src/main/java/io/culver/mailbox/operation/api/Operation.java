@@ -1,0 +1,22 @@
+package io.culver.mailbox.operation.api;
+
+/**
+ * Something that an operator can do: a record with a {@link Description}, whose components are the
+ * {@link Argument}s.
+ *
+ * @param <R> the result: a public record, whose components have the types that arguments can have,
+ *     or are such records. {@link Done} if there is nothing to report
+ */
+public interface Operation<R extends Record> {
+    /** What the audit log records of this call. */
+    Audit audit();
+
+    /** Does the work, on a mailbox node. Refuses with a {@link io.culver.model.MailException}. */
+    R run(Services on);
+
+    /** Shows the result, in the process of the command. */
+    void print(R result, Output out);
+
+    /** The result of an operation that only succeeds or fails. */
+    record Done() {}
+}

@@ -1,0 +1,176 @@
+package io.culver.standalone.command;
+
+import io.culver.mailbox.operation.api.Argument;
+import io.culver.mailbox.operation.api.Field;
+import io.culver.mailbox.operation.api.Operation;
+import io.culver.mailbox.operation.api.OperationType;
+import io.culver.mailbox.operation.api.Output;
+import io.culver.mailbox.operation.api.TextForms;
+import io.culver.model.GroupName;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.OperationsClient;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.PositionalParamSpec;
+import picocli.CommandLine.ParameterException;
+
+/** The command of an operation: its options and help are made from the operation's record. */
+final class OperationCommand implements Callable<Integer>, Output {
+    private final OperationType type;
+    private final CommandSpec spec;
+
+    /** One for each argument of the operation. */
+    private final List<ArgSpec> arguments = new ArrayList<>();
+
+    /** The text of each value that was parsed, which may have been normalized. */
+    private final IdentityHashMap<Object, Object> typed = new IdentityHashMap<>();
+
+    private int exitCode = CommandLine.ExitCode.OK;
+
+    private OperationCommand(OperationType type, String word) {
+        this.type = type;
+        spec = CommandSpec.wrapWithoutInspection(this).name(word);
+        spec.usageMessage().description(type.description().text());
+        for (Field field : type.arguments()) {
+            ArgSpec argument =
+                    field.argument().option().isEmpty() ? position(field) : option(field);
+            spec.add(argument);
+            arguments.add(argument);
+            if (field.type() == Instant.class) {
+                spec.usageMessage().footer(TimeArguments.HELP);
+            }
+        }
+        if (type.name().equals(word)) { // others inherit --data from the command above them
+            spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
+        }
+    }
+
+    /**
+     * @param word the last word of the operation's name
+     */
+    static CommandLine of(OperationType type, String word) {
+        return new CommandLine(new OperationCommand(type, word).spec);
+    }
+
+    private ArgSpec position(Field field) {
+        Argument argument = field.argument();
+        boolean isMany = field.isList() || argument.repeats();
+        return PositionalParamSpec.builder()
+                .index(spec.positionalParameters().size() + (isMany ? "..*" : ""))
+                .arity((field.isRequired() ? "1" : "0") + (isMany ? "..*" : "..1"))
+                .required(field.isRequired())
+                .paramLabel(label(field))
+                .description(argument.text())
+                .type(isMany ? List.class : picocliType(field))
+                .auxiliaryTypes(picocliType(field))
+                .build();
+    }
+
+    private static ArgSpec option(Field field) {
+        return OptionSpec.builder(field.argument().option())
+                .required(field.isRequired())
+                .paramLabel(label(field))
+                .description(field.argument().text())
+                .type(field.isList() ? List.class : picocliType(field))
+                .auxiliaryTypes(picocliType(field))
+                .build();
+    }
+
+    private static String label(Field field) {
+        String label = field.argument().label();
+        return label.isEmpty() ? field.name().toUpperCase(Locale.ROOT) : label;
+    }
+
+    /** Picocli converts numbers, switches and enums. All else is left to {@link #parse}. */
+    private static Class<?> picocliType(Field field) {
+        return TextForms.has(field.type()) && !field.type().isEnum() ? String.class : field.type();
+    }
+
+    @Override
+    public Integer call() {
+        List<Operation<?>> operations = operations();
+        try (AdministrationClient client = RunningService.connect(spec)) {
+            operations.forEach(it -> run(new OperationsClient(client.channel()), it));
+        }
+        return exitCode;
+    }
+
+    private <R extends Record> void run(OperationsClient client, Operation<R> operation) {
+        operation.print(client.run(operation), this);
+    }
+
+    /** One, or one for each value of an argument that repeats. */
+    private List<Operation<?>> operations() {
+        List<Field> fields = type.arguments();
+        List<List<?>> values = new ArrayList<>();
+        int repeated = -1;
+        for (int i = 0; i < fields.size(); i++) {
+            values.add(values(fields.get(i), arguments.get(i)));
+            repeated = fields.get(i).argument().repeats() ? i : repeated;
+        }
+        if (repeated < 0) {
+            return List.of(type.with(values));
+        }
+        List<Operation<?>> operations = new ArrayList<>();
+        for (Object each : values.get(repeated)) {
+            values.set(repeated, List.of(each));
+            operations.add(type.with(values));
+        }
+        return operations;
+    }
+
+    private List<?> values(Field field, ArgSpec argument) {
+        List<?> given =
+                switch (argument.<Object>getValue()) {
+                    case null -> List.of();
+                    case List<?> many -> many;
+                    case Object one -> List.of(one);
+                };
+        return given.stream()
+                .map(it -> it instanceof String text ? parse(field, text) : it)
+                .toList();
+    }
+
+    private Object parse(Field field, String text) {
+        String name =
+                field.argument().option().isEmpty() ? label(field) : field.argument().option();
+        try {
+            Object value =
+                    field.type() == Instant.class
+                            ? TimeArguments.parse(text, ZoneId.systemDefault())
+                            : TextForms.parse(field.type(), text);
+            typed.put(value, text);
+            return value;
+        } catch (IllegalArgumentException wrong) {
+            if (field.type() == GroupName.class) { // scripts expect the exit code 2 here, else 1
+                throw new ParameterException(
+                        spec.commandLine().getParent(), name + ": " + text + " cannot be a name");
+            }
+            throw new IllegalArgumentException(name + ": " + wrong.getMessage(), wrong);
+        }
+    }
+
+    @Override
+    public void line(String format, Object... values) {
+        Object[] shown = Arrays.stream(values).map(it -> typed.getOrDefault(it, it)).toArray();
+        spec.commandLine().getOut().println(String.format(Locale.ROOT, format, shown));
+        spec.commandLine().getOut().flush();
+    }
+
+    @Override
+    public void failure(String text) {
+        spec.commandLine().getErr().println("culver: " + text);
+        spec.commandLine().getErr().flush();
+        exitCode = CommandLine.ExitCode.SOFTWARE;
+    }
+}
