@@ -2,6 +2,8 @@ package io.culver.accounts;
 
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.FurtherCredentials;
+import io.culver.accounts.credential.SealedCredentials;
+import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
 import io.culver.accounts.directory.Groups;
@@ -76,7 +78,7 @@ public final class AccountService implements AutoCloseable {
         Clock clock = node.clock();
         RandomGenerator random = node.random();
         var forms = new NameForms(config.defaultDomain());
-        store = decorated(plainStore, forms, clock);
+        store = decorated(plainStore, forms, config.credentialKeys(), clock);
         passwords =
                 new Passwords(
                         clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
@@ -112,10 +114,11 @@ public final class AccountService implements AutoCloseable {
                         new GroupAdministrationGrpcService(new Groups(store)));
     }
 
-    private static AccountStore decorated(AccountStore plain, NameForms forms, Clock clock) {
+    private static AccountStore decorated(
+            AccountStore plain, NameForms forms, SealingKeys keys, Clock clock) {
         return new AccountStore(
                 new EquivalentNames(plain.directory(), forms),
-                plain.credentials(),
+                new SealedCredentials(plain.credentials(), keys),
                 plain.logins(),
                 plain.grants(),
                 new SharedWithAnyone(plain.sharing(), clock));
@@ -191,7 +194,7 @@ public final class AccountService implements AutoCloseable {
         return guesses;
     }
 
-    /** The store as all others must use it: it knows the forms of a name. */
+    /** The store as all others must use it: it knows the forms of a name, and seals credentials. */
     public AccountStore store() {
         return store;
     }

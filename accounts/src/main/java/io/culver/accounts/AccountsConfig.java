@@ -1,5 +1,6 @@
 package io.culver.accounts;
 
+import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.history.Countries;
 import io.culver.model.DataSize;
 
@@ -12,10 +13,31 @@ import io.culver.model.DataSize;
  * @param scram whether users can log in by SCRAM, for which keys derived from their passwords are
  *     stored
  * @param countries finds the country of a client, to notice logins from a new country
+ * @param credentialKeys encrypt app passwords and second factors in the store
  */
 public record AccountsConfig(
         int hashingThreads,
         DataSize hashMemory,
         String defaultDomain,
         boolean scram,
-        Countries countries) {}
+        Countries countries,
+        SealingKeys credentialKeys) {
+    /** The default for {@code hashMemory}, by which a verification takes about 80 ms of a core. */
+    public static final DataSize HASH_MEMORY = DataSize.ofMebibytes(19);
+
+    /** The default for {@code hashingThreads}: half of this machine's cores. */
+    public static final int HASHING_THREADS =
+            Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+
+    public AccountsConfig {
+        if (hashingThreads < 1) {
+            throw new IllegalArgumentException("at least one hashing thread is required");
+        }
+    }
+
+    /** Settings without a default domain, SCRAM, countries or keys. */
+    public static AccountsConfig of(int hashingThreads) {
+        return new AccountsConfig(
+                hashingThreads, HASH_MEMORY, "", false, Countries.NONE, SealingKeys.none());
+    }
+}

@@ -1,6 +1,7 @@
 package io.culver.lmtp;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.file.PrivateFiles;
@@ -100,7 +101,7 @@ final class DeliveryHost implements AutoCloseable {
         service =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                1,
+                                AccountsConfig.of(1),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

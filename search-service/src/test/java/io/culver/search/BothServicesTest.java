@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
@@ -110,7 +111,7 @@ class BothServicesTest {
         mailbox =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                1,
+                                AccountsConfig.of(1),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

@@ -9,9 +9,11 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +72,25 @@ class CredentialCommandsTest {
         run("app-password", "revoke", "ada", "phone");
         assertEquals(REFUSED, logIn(password));
         assertEquals(List.of(), run("app-password", "list", "ada"));
+    }
+
+    @Test
+    void anAppPasswordThatWasSealedNeedsItsKey() throws IOException {
+        Path keys = Files.writeString(data.resolve("keys"), "A".repeat(43) + "=");
+        server.close();
+        server = Commands.serve(data, Map.of("culver.mailbox.credential-keys", keys.toString()));
+        String password = run("app-password", "add", "ada", "phone").getFirst();
+        assertTrue(logIn(password).startsWith("OK "));
+
+        server.close();
+        server = Commands.serve(data);
+        Commands.refuses(
+                "A key for credentials is missing",
+                "account",
+                "--data=" + data,
+                "app-password",
+                "list",
+                "ada");
     }
 
     @Test

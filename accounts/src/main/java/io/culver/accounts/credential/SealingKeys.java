@@ -3,6 +3,7 @@ package io.culver.accounts.credential;
 import io.culver.model.Octets;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
+import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,11 @@ public final class SealingKeys {
                         .map(SealingKeys::key)
                         .toList(),
                 random);
+    }
+
+    /** No keys: credentials are stored as they are. */
+    public static SealingKeys none() {
+        return parse(List.of(), new SecureRandom());
     }
 
     private static SecretKeySpec key(String line) {

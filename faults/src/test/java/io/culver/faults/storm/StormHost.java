@@ -1,6 +1,7 @@
 package io.culver.faults.storm;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.imap.ImapConfig;
@@ -84,7 +85,7 @@ final class StormHost implements AutoCloseable {
         mailboxService =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                2,
+                                AccountsConfig.of(2),
                                 DataSize.ofMebibytes(64),
                                 Duration.ofDays(14),
                                 10,

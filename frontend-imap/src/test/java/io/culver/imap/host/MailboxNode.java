@@ -1,8 +1,11 @@
 package io.culver.imap.host;
 
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.ScramSha256;
+import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.domain.ExtraCredential.ScramKeys;
+import io.culver.accounts.history.Countries;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -118,14 +121,13 @@ public final class MailboxNode implements AutoCloseable {
     private MailboxService newService() {
         return new MailboxService(
                 new MailboxServiceConfig(
-                                2,
-                                DataSize.ofMebibytes(64),
-                                MailboxServiceConfig.RETENTION,
-                                0,
-                                MailboxServiceConfig.SCANNED_MESSAGES,
-                                QuotaLimits.NONE)
-                        .withHashMemory(HASH_MEMORY)
-                        .withScram(true),
+                        new AccountsConfig(
+                                2, HASH_MEMORY, "", true, Countries.NONE, SealingKeys.none()),
+                        DataSize.ofMebibytes(64),
+                        MailboxServiceConfig.RETENTION,
+                        0,
+                        MailboxServiceConfig.SCANNED_MESSAGES,
+                        QuotaLimits.NONE),
                 store,
                 new SearchServiceClient(Nodes.one(search)),
                 Clock.systemUTC(),

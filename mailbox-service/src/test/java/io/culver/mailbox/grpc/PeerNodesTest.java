@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
@@ -74,7 +75,7 @@ class PeerNodesTest {
     private MailboxService service(Peers peers, MeterRegistry meters) {
         return new MailboxService(
                 new MailboxServiceConfig(
-                        1,
+                        AccountsConfig.of(1),
                         DataSize.ofMebibytes(64),
                         MailboxServiceConfig.RETENTION,
                         0,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.culver.accounts.AccountsConfig;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -96,7 +97,7 @@ final class RunningService implements AutoCloseable {
         service =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                1,
+                                AccountsConfig.of(1),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

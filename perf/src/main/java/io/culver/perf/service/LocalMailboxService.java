@@ -1,6 +1,7 @@
 package io.culver.perf.service;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
@@ -53,8 +54,13 @@ final class LocalMailboxService implements AutoCloseable {
         this.store = store;
         service =
                 new MailboxService(
-                        MailboxServiceConfig.forThisMachine(
-                                MailboxServiceConfig.RETENTION, 0, 0, QuotaLimits.NONE),
+                        new MailboxServiceConfig(
+                                AccountsConfig.of(AccountsConfig.HASHING_THREADS),
+                                MailboxServiceConfig.heapShare(25),
+                                MailboxServiceConfig.RETENTION,
+                                0,
+                                0,
+                                QuotaLimits.NONE),
                         store,
                         new SearchServiceClient(Nodes.one(noSearch)),
                         Clock.systemUTC(),

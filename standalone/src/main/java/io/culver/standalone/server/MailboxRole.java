@@ -1,5 +1,7 @@
 package io.culver.standalone.server;
 
+import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.history.Countries;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
@@ -22,8 +24,11 @@ import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
@@ -84,6 +89,7 @@ final class MailboxRole {
     }
 
     private MailboxService service(SearchServiceClient search, Peers peers) {
+        MailboxServiceConfig config = config();
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
         process.management()
                 .decide(
@@ -92,7 +98,7 @@ final class MailboxRole {
                                 it -> store.accounts().directory().find(it), process.threads()));
         return closers.add(
                 new MailboxService(
-                        config(),
+                        config,
                         store,
                         search,
                         peers,
@@ -107,17 +113,35 @@ final class MailboxRole {
         MailboxSettings mailbox = settings.mailbox();
         QuotaLimits quota = settings.quota().limits();
         try {
-            return MailboxServiceConfig.forThisMachine(
-                            mailbox.retention(),
-                            mailbox.sweptAccountsPerSecond(),
-                            mailbox.scannedMessages(),
-                            quota)
-                    .withDefaultDomain(settings.accounts().checkedDomain())
-                    .withAccountHeapPercent(mailbox.accountHeapPercent())
-                    .withScram(LoginConfigs.usesScram(settings.login()))
-                    .withCountries(countries(mailbox.countryDatabase()));
+            var accounts =
+                    new AccountsConfig(
+                            AccountsConfig.HASHING_THREADS,
+                            AccountsConfig.HASH_MEMORY,
+                            settings.accounts().checkedDomain(),
+                            LoginConfigs.usesScram(settings.login()),
+                            countries(mailbox.countryDatabase()),
+                            keys(mailbox.credentialKeys()));
+            return new MailboxServiceConfig(
+                    accounts,
+                    MailboxServiceConfig.heapShare(mailbox.accountHeapPercent()),
+                    mailbox.retention(),
+                    mailbox.sweptAccountsPerSecond(),
+                    mailbox.scannedMessages(),
+                    quota);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
+        }
+    }
+
+    private static SealingKeys keys(String file) {
+        try {
+            List<String> lines = file.isEmpty() ? List.of() : Files.readAllLines(Path.of(file));
+            return SealingKeys.parse(lines, new SecureRandom());
+        } catch (IOException | IllegalArgumentException e) {
+            throw new ConfigurationException(
+                    "culver.mailbox.credential-keys: %s does not have keys of 32 octets in base64 (%s)"
+                            .formatted(file, e.getMessage()),
+                    e);
         }
     }
 

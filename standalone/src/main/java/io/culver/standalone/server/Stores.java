@@ -1,8 +1,5 @@
 package io.culver.standalone.server;
 
-import io.culver.accounts.credential.SealedCredentials;
-import io.culver.accounts.credential.SealingKeys;
-import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
@@ -17,41 +14,14 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
-import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Opens the store that {@code culver.store} names. */
 final class Stores {
     private Stores() {}
-
-    static Store open(Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
-        SealingKeys keys = keys(settings.mailbox().credentialKeys());
-        Store store = unsealed(settings, telemetry, meters);
-        AccountStore plain = store.accounts();
-        var sealed =
-                new AccountStore(
-                        plain.directory(),
-                        new SealedCredentials(plain.credentials(), keys),
-                        plain.logins(),
-                        plain.grants(),
-                        plain.sharing());
-        return new Store(
-                store.accountLog(),
-                store.snapshots(),
-                store.messages(),
-                store.blobs(),
-                store.indexManifests(),
-                store.retentions(),
-                sealed,
-                store.backup(),
-                store.lostChanges(),
-                store.onClose());
-    }
 
     /** Checks the settings of the store without opening it. */
     static void check(Settings settings) {
@@ -60,20 +30,7 @@ final class Stores {
         }
     }
 
-    private static SealingKeys keys(String file) {
-        try {
-            List<String> lines = file.isEmpty() ? List.of() : Files.readAllLines(Path.of(file));
-            return SealingKeys.parse(lines, new SecureRandom());
-        } catch (IOException | IllegalArgumentException e) {
-            throw new ConfigurationException(
-                    "culver.mailbox.credential-keys: %s does not have keys of 32 octets in base64 (%s)"
-                            .formatted(file, e.getMessage()),
-                    e);
-        }
-    }
-
-    private static Store unsealed(
-            Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
+    static Store open(Settings settings, OpenTelemetry telemetry, MeterRegistry meters) {
         return switch (StoreKind.parse(settings.server().store())) {
             case EMBEDDED -> embedded(settings);
             case CASSANDRA -> {

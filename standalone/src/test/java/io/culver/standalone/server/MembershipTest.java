@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
@@ -206,7 +207,13 @@ class MembershipTest {
         channels.add(search);
         var service =
                 new MailboxService(
-                        MailboxServiceConfig.forThisMachine(LONG, 0, 0, QuotaLimits.NONE),
+                        new MailboxServiceConfig(
+                                AccountsConfig.of(AccountsConfig.HASHING_THREADS),
+                                MailboxServiceConfig.heapShare(25),
+                                LONG,
+                                0,
+                                0,
+                                QuotaLimits.NONE),
                         store,
                         new SearchServiceClient(Nodes.one(search)),
                         peers,
