@@ -21,6 +21,10 @@
       <artifactId>culver-proto</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-sieve</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-api</artifactId>
     </dependency>

@@ -1,6 +1,6 @@
 package io.culver.lmtp;
 
-import io.culver.lmtp.filter.FilteringDelivery;
+import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.grpc.GrpcMailStore;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.netty.LmtpServer;
@@ -10,7 +10,6 @@ import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.session.Deliveries;
 import io.culver.lmtp.session.SessionContext;
 import io.culver.model.OpId;
-import io.culver.model.sieve.MailFilter;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.routing.Nodes;
@@ -28,6 +27,7 @@ import java.util.function.Supplier;
  */
 public final class LmtpFrontend implements AutoCloseable {
     private final Outbox outbox;
+    private final SieveFilter filter;
     private final Deliveries deliveries;
     private final LmtpServer server;
     private final InetSocketAddress address;
@@ -37,7 +37,6 @@ public final class LmtpFrontend implements AutoCloseable {
      *
      * @param transport TLS and the PROXY protocol of this process
      * @param services the nodes of the mailbox service
-     * @param filter runs the recipients' Sieve scripts
      * @param relay for mail that Sieve scripts send
      * @param ids supplies unique ids
      */
@@ -45,7 +44,6 @@ public final class LmtpFrontend implements AutoCloseable {
             LmtpConfig config,
             Transport transport,
             Nodes services,
-            MailFilter filter,
             Relay relay,
             Supplier<OpId> ids,
             Clock clock,
@@ -58,11 +56,8 @@ public final class LmtpFrontend implements AutoCloseable {
         var calls = new Calls(ids, backoff);
         var store = new GrpcMailStore(services, calls);
         outbox = new Outbox(relay, meters);
-        deliveries =
-                new Deliveries(
-                        new FilteringDelivery(store, filter, outbox),
-                        config.rejectsOverQuota(),
-                        meters);
+        filter = new SieveFilter(store, outbox, clock);
+        deliveries = new Deliveries(store, filter, config.rejectsOverQuota(), meters);
         var sessions =
                 new SessionContext(
                         config.hostName(),
@@ -95,5 +90,6 @@ public final class LmtpFrontend implements AutoCloseable {
         server.close();
         deliveries.close();
         outbox.close();
+        filter.close();
     }
 }

@@ -127,7 +127,6 @@ final class DeliveryHost implements AutoCloseable {
                                 rejectsOverQuota),
                         new PlainTransport(),
                         Nodes.one(channel),
-                        new LineFilter(),
                         relay,
                         () -> new OpId(UUID.randomUUID()),
                         Clock.systemUTC(),

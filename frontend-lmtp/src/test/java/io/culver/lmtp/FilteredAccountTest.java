@@ -2,10 +2,12 @@ package io.culver.lmtp;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.store.Content;
+import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.EditedContent;
 import io.culver.lmtp.store.MailStore;
 import io.culver.lmtp.store.Recipient;
@@ -83,21 +85,25 @@ class FilteredAccountTest {
 
     @Test
     void readsTheActiveScriptAndWhatItRemembers() {
-        assertEquals(Optional.empty(), deliver());
+        assertEquals(new DeliveryResult.Stored(), deliver());
         assertEquals(1, host.messages("ada@example.org", "Lists").size());
 
         host.setScript("ada@example.org", "require \"duplicate\";");
         String key = SeenIds.key("<1@example.com>");
         accounts.remember(ada.account(), Map.of(key, Duration.ofDays(1)));
 
-        FilteredAccount filter = deliver().orElseThrow();
+        FilteredAccount filter = filter(deliver());
         assertEquals("require \"duplicate\";", filter.script());
         assertEquals(new MailboxName("Lists"), filter.mailbox());
         assertEquals(Set.of(key), filter.seen());
         assertEquals(1, host.messages("ada@example.org", "Lists").size());
     }
 
-    private Optional<FilteredAccount> deliver() {
+    private static FilteredAccount filter(DeliveryResult result) {
+        return assertInstanceOf(DeliveryResult.NeedsFilter.class, result).account();
+    }
+
+    private DeliveryResult deliver() {
         return accounts.deliver(
                 ada, new OpId(UUID.randomUUID()), new Text("Subject: a\r\n", "\r\n"));
     }
@@ -108,9 +114,9 @@ class FilteredAccountTest {
         host.setScript("ada@example.org", "keep;");
         var message = new Text(Collections.nCopies(100, "x".repeat(200_000)));
 
-        var filter = accounts.deliver(ada, new OpId(UUID.randomUUID()), message);
+        DeliveryResult result = accounts.deliver(ada, new OpId(UUID.randomUUID()), message);
 
-        assertEquals("keep;", filter.orElseThrow().script());
+        assertEquals("keep;", filter(result).script());
     }
 
     @Test
@@ -134,7 +140,7 @@ class FilteredAccountTest {
                 host.messages("ada@example.org", SPAM.value()));
         host.setScript("ada@example.org", "require \"mailbox\";");
         assertTrue(
-                deliver().orElseThrow().mailboxes().stream()
+                filter(deliver()).mailboxes().stream()
                         .anyMatch(it -> it.use().equals(Optional.of(SpecialUse.JUNK))));
     }
 

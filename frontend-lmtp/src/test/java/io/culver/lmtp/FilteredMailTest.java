@@ -1,6 +1,7 @@
 package io.culver.lmtp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.net.LmtpClient;
@@ -15,6 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** What happens to mail whose recipient has a script. */
 class FilteredMailTest {
     private static final String ADA = "ada@example.org";
+    private static final String REQUIRE =
+            "require [\"fileinto\", \"mailbox\", \"editheader\", \"ereject\"];";
+    private static final String REDIRECT = "redirect \"bob@example.net\";";
     private static final String FORWARDED =
             "eve@example.com to bob@example.net\nX-Culver-Redirected-From: ada@example.org\r\n";
 
@@ -38,7 +42,7 @@ class FilteredMailTest {
 
     /** Delivers a message, and returns the reply. */
     private String deliver(String script, String recipient, String message) throws IOException {
-        host.setScript(ADA, script);
+        host.setScript(ADA, REQUIRE + script);
         client.play(
                 """
                 C: MAIL FROM:<eve@example.com>
@@ -59,7 +63,8 @@ class FilteredMailTest {
 
     @Test
     void storesMailWhereTheScriptWants() throws IOException {
-        assertEquals("250 2.0.0 Delivered", deliver("create New\nstore New\nstore Lists\nkeep"));
+        String script = "fileinto :create \"New\"; fileinto \"Lists\"; keep;";
+        assertEquals("250 2.0.0 Delivered", deliver(script));
 
         for (String mailbox : List.of("New", "Lists", "INBOX")) {
             List<String> messages = host.messages(ADA, mailbox);
@@ -70,22 +75,27 @@ class FilteredMailTest {
 
     @Test
     void keepsMailInTheMailboxOfTheAddress() throws IOException {
-        deliver("keep", "ada+lists@example.org", "Subject: news\r\n\r\n");
+        deliver("keep;", "ada+lists@example.org", "Subject: news\r\n\r\n");
         assertEquals(1, host.messages(ADA, "Lists").size());
     }
 
     @Test
     void replacesTheHeader() throws IOException {
-        deliver("header Subject: other\nstore Lists\nredirect bob@example.net");
+        deliver(
+                "deleteheader \"Subject\"; addheader :last \"Subject\" \"other\"; fileinto \"Lists\";"
+                        + REDIRECT);
 
-        String edited = "Subject: other\r\n\r\nText\r\n";
-        assertEquals(List.of(edited), host.messages(ADA, "Lists"));
+        List<String> stored = host.messages(ADA, "Lists");
+        assertEquals(1, stored.size());
+        String edited = stored.getFirst().replace("Return-Path: <eve@example.com>\r\n", "");
+        assertTrue(edited.endsWith("\r\nSubject: other\r\n\r\nText\r\n"), edited);
+        assertFalse(edited.contains("news"), edited);
         assertEquals(List.of(FORWARDED + edited), host.relay.sent);
     }
 
     @Test
     void redirectsMailOnceWithoutItsReturnPath() throws IOException {
-        assertEquals("250 2.0.0 Delivered", deliver("redirect bob@example.net"));
+        assertEquals("250 2.0.0 Delivered", deliver(REDIRECT));
 
         assertEquals(List.of(), host.messages(ADA, "INBOX"));
         String sent = host.relay.sent.getFirst();
@@ -94,7 +104,10 @@ class FilteredMailTest {
         assertTrue(sent.endsWith("\r\nSubject: news\r\n\r\nText\r\n"), sent);
 
         String returned = sent.substring(sent.indexOf('\n') + 1);
-        assertTrue(deliver("redirect bob@example.net", ADA, returned).startsWith("451"));
+        assertEquals("250 2.0.0 Delivered", deliver(REDIRECT, ADA, returned));
+        List<String> kept = host.messages(ADA, "INBOX");
+        assertTrue(kept.getFirst().endsWith(returned), kept::toString);
+        assertTrue(kept.getLast().contains("was redirected before"), kept::toString);
         assertEquals(1, host.relay.sent.size());
     }
 
@@ -103,21 +116,25 @@ class FilteredMailTest {
     void redirectsMailThatAnotherServerHasDelivered() throws IOException {
         String fields =
                 "Delivered-To: %1$s\r\nX-Sieve-Redirected-From: %1$s\r\n\r\n".formatted(ADA);
-        assertEquals("250 2.0.0 Delivered", deliver("redirect bob@example.net", ADA, fields));
+        assertEquals("250 2.0.0 Delivered", deliver(REDIRECT, ADA, fields));
         assertEquals(1, host.relay.sent.size());
     }
 
     @Test
     void refusesMailWithTheReasonOfTheScript() throws IOException {
-        assertEquals("550 5.7.1 Not today", deliver("refuse Not \t today "));
-        assertEquals("550 5.7.1 The recipient refuses this message", deliver("refuse ä"));
-        assertEquals("550-5.7.1 " + "x".repeat(480), deliver("refuse " + "x".repeat(500)));
+        assertEquals("550 5.7.1 Not today", refuse("Not \t today "));
+        assertEquals("550 5.7.1 The recipient refuses this message", refuse("ä"));
+        assertEquals("550-5.7.1 " + "x".repeat(480), refuse("x".repeat(500)));
         assertEquals("550 5.7.1 " + "x".repeat(20), client.reply());
-        assertEquals("550-5.7.1" + " word".repeat(96), deliver("refuse" + " word".repeat(100)));
+        assertEquals("550-5.7.1" + " word".repeat(96), refuse(" word".repeat(100)));
         assertEquals("550 5.7.1" + " word".repeat(4), client.reply());
-        assertEquals("550-5.7.1 Not today", deliver("refuse Not today\\nPerhaps tomorrow"));
+        assertEquals("550-5.7.1 Not today", refuse("Not today\r\nPerhaps tomorrow"));
         assertEquals("550 5.7.1 Perhaps tomorrow", client.reply());
         assertEquals(List.of(), host.messages(ADA, "INBOX"));
+    }
+
+    private String refuse(String reason) throws IOException {
+        return deliver("ereject \"" + reason + "\";");
     }
 
     /** The MTA did not get the reply. */
@@ -132,7 +149,7 @@ class FilteredMailTest {
                 """
                         .replace("\n", "\r\n");
         for (int i = 0; i < 2; i++) {
-            assertEquals("250 2.0.0 Delivered", deliver("store Lists\nkeep", ADA, message));
+            assertEquals("250 2.0.0 Delivered", deliver("fileinto \"Lists\"; keep;", ADA, message));
         }
         assertEquals(1, host.messages(ADA, "Lists").size());
         assertEquals(1, host.messages(ADA, "INBOX").size());

@@ -2,8 +2,8 @@ package io.culver.lmtp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Relay;
-import io.culver.model.sieve.AutomaticReply;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -149,5 +150,14 @@ class ErrorsTest {
                         .strip()
                         .replaceFirst("line (\\d+), column (\\d+):", "$1:$2");
         assertEquals(error, shown);
+    }
+
+    @Test
+    void reportsTheFirstError() {
+        var language = new SieveLanguage();
+        assertEquals(Optional.empty(), language.error("keep;"));
+        assertEquals(
+                Optional.of("line 1, column 1: redirect needs an address"),
+                language.error("redirect; redirect;"));
     }
 }

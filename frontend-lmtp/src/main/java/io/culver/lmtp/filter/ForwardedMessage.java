@@ -10,7 +10,7 @@ import io.culver.mime.HeaderBlock;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.RawText;
-import io.culver.model.sieve.FilterActions;
+import io.culver.sieve.delivery.Action;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -30,13 +30,13 @@ final class ForwardedMessage {
     static Relay.Forward of(
             Arrival mail, String address, byte[] original, Optional<RawText> edited) {
         if (HeaderBlock.of(original)
-                .all(FilterActions.REDIRECTED)
+                .all(Action.Redirect.MARK)
                 .map(field -> new String(field.value().toBytes(), UTF_8))
                 .anyMatch(mail.address()::equalsIgnoreCase)) {
             throw new MailException(
                     MailError.CANNOT, "The message was redirected before, and has come back");
         }
-        String mark = FilterActions.REDIRECTED + ": " + mail.address() + "\r\n";
+        String mark = Action.Redirect.MARK + ": " + mail.address() + "\r\n";
         String fields =
                 edited.map(RawText::octets).orElseGet(() -> new String(original, ISO_8859_1));
         String header =

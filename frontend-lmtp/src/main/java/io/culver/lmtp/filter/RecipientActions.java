@@ -2,6 +2,7 @@ package io.culver.lmtp.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Outbox;
 import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.Arrival;
@@ -17,8 +18,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.RawText;
 import io.culver.model.SpecialUse;
-import io.culver.model.sieve.AutomaticReply;
-import io.culver.model.sieve.FilterActions;
 import io.culver.proto.log.LogFacts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,8 +31,11 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a recipient's filter does with a message. */
-final class RecipientActions implements FilterActions {
+/**
+ * The calls to store and relay for one message of one recipient. Methods throw if they fail. A
+ * {@code header} replaces the message's own, including the blank line.
+ */
+final class RecipientActions {
     private static final Logger log = LoggerFactory.getLogger(RecipientActions.class);
 
     private final Arrival mail;
@@ -62,8 +64,8 @@ final class RecipientActions implements FilterActions {
         return mail.recipient().account();
     }
 
-    @Override
-    public void store(MailboxName mailbox, Flags flags, Optional<RawText> header) {
+    /** If the message is already in this mailbox, nothing changes. */
+    void store(MailboxName mailbox, Flags flags, Optional<RawText> header) {
         Content content = header.map(this::edited).orElse(mail.message());
         store.store(account(), mailbox, flags, id(mailbox), content);
     }
@@ -86,18 +88,16 @@ final class RecipientActions implements FilterActions {
         return (int) Math.min(message.structure().header().end(), MimeLimits.HEADER_OCTETS_MAX);
     }
 
-    @Override
-    public void create(MailboxName mailbox, Optional<SpecialUse> use) {
+    void create(MailboxName mailbox, Optional<SpecialUse> use) {
         store.create(account(), mailbox, use);
     }
 
-    @Override
-    public void offer(String address, Optional<RawText> header) {
+    /** Checks that the relay accepts a {@link #redirect}, and fails like that. Sends nothing. */
+    void offer(String address, Optional<RawText> header) {
         relay.offer(forward(address, header));
     }
 
-    @Override
-    public void redirect(String address, Optional<RawText> header) {
+    void redirect(String address, Optional<RawText> header) {
         relay.forward(forward(address, header));
     }
 
@@ -114,29 +114,32 @@ final class RecipientActions implements FilterActions {
         }
     }
 
-    @Override
-    public void reply(AutomaticReply reply) {
+    void reply(AutomaticReply reply) {
         relay.reply(reply);
     }
 
-    @Override
-    public void replyLater(AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
+    /**
+     * Sends a reply without waiting for the relay.
+     *
+     * @param ifFailed may run on another thread, after the delivery. It can still store notices and
+     *     remember ids, but cannot read the message
+     */
+    void replyLater(AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
         outbox.replyLater(account(), reply, ifFailed);
     }
 
-    @Override
-    public void storeNotice(String key, byte[] notice) {
+    /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */
+    void storeNotice(String key, byte[] notice) {
         OpId id = id(account() + " notice " + key);
         store.store(account(), MailboxName.INBOX, Flags.NONE, id, new ShortContent(notice));
     }
 
-    @Override
-    public void remember(Map<String, Duration> seen) {
+    void remember(Map<String, Duration> seen) {
         store.remember(account(), seen);
     }
 
-    @Override
-    public void failed(RuntimeException failure) {
+    /** Logs a failure that leaves the message in INBOX, or that of a reply. */
+    void failed(RuntimeException failure) {
         log.atInfo()
                 .addKeyValue(LogFacts.ACCOUNT, account())
                 .addKeyValue("reason", failure.getMessage())

@@ -1,4 +1,7 @@
-/** Delivery by the recipients' mail filters. */
+/**
+ * Delivery to recipients who have a Sieve script. {@link io.culver.lmtp.filter.SieveFilter} runs
+ * the script; a {@code FilteredDelivery} for each message carries out its actions in a safe order.
+ */
 @NullMarked
 package io.culver.lmtp.filter;
 

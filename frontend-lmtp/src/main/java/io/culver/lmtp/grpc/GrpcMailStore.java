@@ -1,6 +1,7 @@
 package io.culver.lmtp.grpc;
 
 import io.culver.lmtp.store.Content;
+import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.MailStore;
 import io.culver.lmtp.store.Recipient;
 import io.culver.model.AccountId;
@@ -11,7 +12,6 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
-import io.culver.model.sieve.FilteredAccount;
 import io.culver.proto.FilterCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
@@ -63,12 +63,15 @@ public final class GrpcMailStore implements MailStore {
     }
 
     @Override
-    public Optional<FilteredAccount> deliver(Recipient recipient, OpId delivery, Content message) {
+    public DeliveryResult deliver(Recipient recipient, OpId delivery, Content message) {
         var start =
                 start(recipient.account(), MailboxName.INBOX, delivery)
                         .setDetail(recipient.detail())
                         .setRunsFilter(true);
-        return append(recipient.account(), start, Flags.NONE, message);
+        AppendResponse response = append(recipient.account(), start, Flags.NONE, message);
+        return response.hasFilter()
+                ? new DeliveryResult.NeedsFilter(FilterCodec.decode(response.getFilter()))
+                : new DeliveryResult.Stored();
     }
 
     @Override
@@ -85,15 +88,12 @@ public final class GrpcMailStore implements MailStore {
                 .setMailbox(mailbox.value());
     }
 
-    private Optional<FilteredAccount> append(
+    private AppendResponse append(
             AccountId account, AppendRequest.Start.Builder start, Flags flags, Content message) {
         try (AppendCall call = calls.append(nodes.of(account), start.build())) {
             call.begin(flags, Optional.empty(), message.size());
             message.read(call::write);
-            AppendResponse response = commit(call);
-            return response.hasFilter()
-                    ? Optional.of(FilterCodec.decode(response.getFilter()))
-                    : Optional.empty();
+            return commit(call);
         }
     }
 

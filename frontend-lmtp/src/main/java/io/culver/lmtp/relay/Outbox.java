@@ -4,7 +4,6 @@ import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.sieve.AutomaticReply;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -3,7 +3,6 @@ package io.culver.lmtp.relay;
 import io.culver.lmtp.store.Content;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.sieve.AutomaticReply;
 
 /**
  * Sends mail, by an MTA. Methods fail with {@code CANNOT} if the MTA refuses for good, with {@code

@@ -4,13 +4,17 @@ import static io.culver.lmtp.limits.LmtpLimits.REASON_LINE;
 import static io.culver.lmtp.limits.LmtpLimits.REASON_LINES;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.lmtp.filter.FilterResult;
+import io.culver.lmtp.filter.RedirectDeferredException;
+import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Arrival;
+import io.culver.lmtp.store.DeliveryResult;
+import io.culver.lmtp.store.MailStore;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.sieve.MailLines;
-import io.culver.model.sieve.RedirectDeferredException;
 import io.culver.proto.log.LogFacts;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -26,8 +30,10 @@ import org.slf4j.LoggerFactory;
 /** Adds messages to accounts, a limited number at a time. Thread-safe. */
 public final class Deliveries implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
+    private static final Reply DELIVERED = Reply.ok("2.0.0", "Delivered");
 
-    private final LocalDelivery delivery;
+    private final MailStore store;
+    private final SieveFilter filter;
     private final boolean rejectsOverQuota;
     private final MeterRegistry meters;
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(LogFacts.threads());
@@ -36,8 +42,10 @@ public final class Deliveries implements AutoCloseable {
     /**
      * @param rejectsOverQuota whether mail to a full account bounces; otherwise the MTA tries again
      */
-    public Deliveries(LocalDelivery delivery, boolean rejectsOverQuota, MeterRegistry meters) {
-        this.delivery = delivery;
+    public Deliveries(
+            MailStore store, SieveFilter filter, boolean rejectsOverQuota, MeterRegistry meters) {
+        this.store = store;
+        this.filter = filter;
         this.rejectsOverQuota = rejectsOverQuota;
         this.meters = meters;
     }
@@ -72,10 +80,7 @@ public final class Deliveries implements AutoCloseable {
         Timer.Sample time = Timer.start(meters);
         Reply reply;
         try {
-            reply =
-                    delivery.deliver(mail, leaveSlot)
-                            .map(Deliveries::refusal)
-                            .orElseGet(() -> Reply.ok("2.0.0", "Delivered"));
+            reply = storeOrFilter(mail, leaveSlot);
         } catch (MailException refusal) {
             reply = reply(refusal);
         } catch (RedirectDeferredException deferred) {
@@ -90,6 +95,18 @@ public final class Deliveries implements AutoCloseable {
         String result = reply.isOk() ? "ok" : reply.isPermanent() ? "rejected" : "deferred";
         time.stop(meters.timer("lmtp_delivery_seconds", "result", result));
         return reply;
+    }
+
+    /** Without a script this takes one call, as the account's node checks whether there is one. */
+    private Reply storeOrFilter(Arrival mail, Runnable leaveSlot) {
+        return switch (store.deliver(mail.recipient(), mail.id(), mail.message())) {
+            case DeliveryResult.Stored() -> DELIVERED;
+            case DeliveryResult.NeedsFilter(var account) ->
+                    switch (filter.deliver(mail, account, leaveSlot)) {
+                        case FilterResult.Accepted() -> DELIVERED;
+                        case FilterResult.Refused(var reason) -> refusal(reason);
+                    };
+        };
     }
 
     /** The reply if the recipient refuses the message. Replies are in ASCII. RFC 5429 §2.1.1 */

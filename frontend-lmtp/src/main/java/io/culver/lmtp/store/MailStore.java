@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
-import io.culver.model.sieve.FilteredAccount;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -21,10 +20,8 @@ public interface MailStore {
      * same id add one copy, as long as the service remembers the id. Also fails with {@code
      * OVER_QUOTA}, {@code TOO_BIG}, {@code LIMIT}, or {@code NO_SUCH_ACCOUNT} if the account was
      * deleted meanwhile.
-     *
-     * @return what filters the message, which was not added; empty if it was
      */
-    Optional<FilteredAccount> deliver(Recipient recipient, OpId delivery, Content message);
+    DeliveryResult deliver(Recipient recipient, OpId delivery, Content message);
 
     /**
      * Adds a message to a mailbox, whether or not there is a script. Otherwise as {@link #deliver},

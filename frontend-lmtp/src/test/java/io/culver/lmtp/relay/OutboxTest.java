@@ -13,7 +13,6 @@ import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.sieve.AutomaticReply;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
 import java.util.UUID;

@@ -1,6 +1,6 @@
 /**
- * Mail filters: what accounts keep for them, which are annotations of the account, and how the
- * services use the interpreter of the scripts.
+ * What services share about mail filters: the scripts and ids that an account keeps in its
+ * annotations, and what a delivery is sent of them.
  */
 @NullMarked
 package io.culver.model.sieve;

@@ -29,7 +29,13 @@ public sealed interface Action {
             implements Action {}
 
     /** Sends the message to another address, with the same sender. RFC 5228 §4.2 */
-    record Redirect(String address, Optional<RawText> header) implements Action {}
+    record Redirect(String address, Optional<RawText> header) implements Action {
+        /**
+         * The field that marks a redirected message with the address to which it had come. Fields
+         * that other servers add, too, would not show a loop: mail from a former server has them.
+         */
+        public static final String MARK = "X-Culver-Redirected-From";
+    }
 
     /**
      * Refuses the message.

@@ -2,7 +2,7 @@ package io.culver.sieve.extension;
 
 import io.culver.mime.EncodedWords;
 import io.culver.mime.HeaderField;
-import io.culver.model.sieve.FilterActions;
+import io.culver.sieve.delivery.Action;
 import io.culver.sieve.language.Arguments;
 import io.culver.sieve.language.Command;
 import io.culver.sieve.language.FieldIndex;
@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 public final class EditHeaderExtension implements Grammar.Extension {
     /** Mail loops are detected by these, so they are never deleted. RFC 5293 */
     private static final Set<String> PROTECTED =
-            Set.of("received", "auto-submitted", FilterActions.REDIRECTED.toLowerCase(Locale.ROOT));
+            Set.of("received", "auto-submitted", Action.Redirect.MARK.toLowerCase(Locale.ROOT));
 
     @Override
     public void extend(Grammar grammar) {

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import io.culver.sieve.execution.SieveLanguage;
+import io.culver.sieve.SieveLanguage;
 import io.culver.sieve.syntax.SieveLimits;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ScriptsClient;

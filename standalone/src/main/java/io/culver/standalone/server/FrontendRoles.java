@@ -8,8 +8,7 @@ import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.OpId;
 import io.culver.proto.routing.Nodes;
-import io.culver.sieve.execution.Interpreter;
-import io.culver.sieve.execution.SieveLanguage;
+import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.netty.SharedTransport;
 import java.io.IOException;
@@ -73,7 +72,6 @@ final class FrontendRoles {
                                         config,
                                         transport,
                                         mailbox,
-                                        closers.add(new Interpreter(process.clock())),
                                         LmtpConfigs.relay(settings.lmtp(), process.clock()),
                                         this::opId,
                                         process.clock(),

@@ -3,9 +3,9 @@ package io.culver.standalone.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.sieve.AutomaticReply;
 import io.culver.model.sieve.MailLines;
 import jakarta.activation.DataHandler;
 import jakarta.mail.MessagingException;

@@ -1,9 +1,9 @@
 package io.culver.standalone.server;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.ShortContent;
-import io.culver.model.sieve.AutomaticReply;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

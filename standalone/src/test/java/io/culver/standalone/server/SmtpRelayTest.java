@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.sieve.AutomaticReply;
 import io.culver.testkit.net.SmtpSink;
 import jakarta.mail.Multipart;
 import jakarta.mail.Session;

@@ -1,4 +1,4 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.time.format.DateTimeFormatter.RFC_1123_DATE_TIME;

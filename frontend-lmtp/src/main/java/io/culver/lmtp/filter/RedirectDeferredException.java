@@ -1,4 +1,4 @@
-package io.culver.model.sieve;
+package io.culver.lmtp.filter;
 
 /**
  * The relay cannot take a redirected message at the moment. Nothing was stored, so the MTA should
@@ -7,7 +7,7 @@ package io.culver.model.sieve;
 public final class RedirectDeferredException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    public RedirectDeferredException(RuntimeException cause) {
+    RedirectDeferredException(RuntimeException cause) {
         super(cause.getMessage(), cause, false, false);
     }
 }

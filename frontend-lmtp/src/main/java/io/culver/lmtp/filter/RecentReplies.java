@@ -1,4 +1,4 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
 import java.time.Duration;
 import java.time.Instant;

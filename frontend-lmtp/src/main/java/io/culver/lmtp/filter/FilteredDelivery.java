@@ -1,19 +1,17 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.lmtp.filter.FailureNotice.Kind;
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.sieve.AutomaticReply;
-import io.culver.model.sieve.FilterActions;
-import io.culver.model.sieve.RedirectDeferredException;
 import io.culver.model.sieve.SeenIds;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.delivery.Outcome;
-import io.culver.sieve.execution.FailureNotice.Kind;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZonedDateTime;
@@ -49,7 +47,7 @@ final class FilteredDelivery {
     private final RecipientAccount account;
     private final Delivery delivery;
     private final String deliveryId;
-    private final FilterActions actions;
+    private final RecipientActions actions;
     private final RecentReplies replies;
     private final Clock clock;
     private final FailureNotice notice = new FailureNotice();
@@ -58,13 +56,14 @@ final class FilteredDelivery {
     private final Map<String, Duration> seen = new HashMap<>();
 
     /**
-     * @param deliveryId as in {@link io.culver.model.sieve.MailFilter.Mail}
+     * @param deliveryId the same if the MTA delivers the message again; empty if that cannot be
+     *     recognized
      */
     FilteredDelivery(
             RecipientAccount account,
             Delivery delivery,
             String deliveryId,
-            FilterActions actions,
+            RecipientActions actions,
             RecentReplies replies,
             Clock clock) {
         this.account = account;
@@ -76,21 +75,21 @@ final class FilteredDelivery {
     }
 
     /**
-     * Delivers the message. Fails as {@link io.culver.model.sieve.MailFilter#deliver}.
+     * Delivers the message. Fails as {@link SieveFilter#deliver}.
      *
      * @param script runs the script
-     * @return why the script refuses the message; empty if it is delivered
      */
-    Optional<String> deliver(Supplier<Outcome> script) {
+    FilterResult deliver(Supplier<Outcome> script) {
         Outcome outcome = decide(script);
         Optional<Action.Reply> reply =
                 all(outcome, Action.Reply.class).stream()
                         .filter(it -> !account.hasSeen(id(it)))
                         .findFirst();
-        Optional<String> refusal;
+        FilterResult result;
         try {
             storeAndRedirect(outcome);
-            refusal = all(outcome, Action.Reject.class).stream().findFirst().flatMap(this::refuse);
+            List<Action.Reject> rejects = all(outcome, Action.Reject.class);
+            result = rejects.isEmpty() ? new FilterResult.Accepted() : refuse(rejects.getFirst());
             notifyUser();
             outcome.seen().forEach(it -> seen.put(SeenIds.key(it.id()), it.lifetime()));
             // Before it is sent: the sender's next message may come while the relay is slow.
@@ -99,7 +98,7 @@ final class FilteredDelivery {
             remember();
         }
         reply.ifPresent(this::reply);
-        return refusal;
+        return result;
     }
 
     private static <T extends Action> List<T> all(Outcome outcome, Class<T> kind) {
@@ -232,17 +231,15 @@ final class FilteredDelivery {
     /**
      * Refuses the message. A reason that is not ASCII would be lost in the reply to the MTA, so
      * {@code reject} sends it to the sender. RFC 5429 §2.2
-     *
-     * @return the reason for the MTA; empty if the sender got it
      */
-    private Optional<String> refuse(Action.Reject reject) {
+    private FilterResult refuse(Action.Reject reject) {
         boolean isForMta =
                 reject.isProtocol()
                         || delivery.sender().isEmpty()
                         || US_ASCII.newEncoder().canEncode(reject.reason());
         return !isForMta && succeeds(() -> actions.reply(rejection(reject)))
-                ? Optional.empty()
-                : Optional.of(reject.reason());
+                ? new FilterResult.Accepted()
+                : new FilterResult.Refused(reject.reason());
     }
 
     private AutomaticReply rejection(Action.Reject reject) {

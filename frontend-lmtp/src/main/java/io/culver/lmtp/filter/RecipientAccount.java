@@ -1,4 +1,4 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;

@@ -1,8 +1,8 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.model.sieve.AutomaticReply;
+import io.culver.lmtp.relay.AutomaticReply;
 import java.util.Base64;
 import java.util.List;
 

@@ -1,8 +1,8 @@
-package io.culver.sieve.execution;
+package io.culver.lmtp.filter;
 
+import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.RawText;
-import io.culver.model.sieve.AutomaticReply;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.language.MailAddress;

@@ -1,25 +1,36 @@
-package io.culver.sieve;
+package io.culver.lmtp.filter;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.culver.lmtp.relay.AutomaticReply;
+import io.culver.lmtp.relay.Outbox;
+import io.culver.lmtp.relay.Relay;
+import io.culver.lmtp.store.Arrival;
+import io.culver.lmtp.store.Content;
+import io.culver.lmtp.store.DeliveryResult;
+import io.culver.lmtp.store.MailStore;
+import io.culver.lmtp.store.Recipient;
+import io.culver.lmtp.store.ShortContent;
+import io.culver.model.AccountId;
 import io.culver.model.Flags;
 import io.culver.model.ListedMailbox;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
-import io.culver.model.RawText;
+import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
-import io.culver.model.sieve.AutomaticReply;
-import io.culver.model.sieve.FilterActions;
 import io.culver.model.sieve.FilteredAccount;
-import io.culver.model.sieve.MailFilter;
-import io.culver.model.sieve.RedirectDeferredException;
-import io.culver.sieve.execution.Interpreter;
-import io.culver.sieve.execution.SieveLanguage;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,10 +39,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
 
 /** What becomes of a message, also if an action fails. */
 class FilteredDeliveryTest {
@@ -47,13 +62,41 @@ class FilteredDeliveryTest {
     private static final List<String> KEPT = List.of("store INBOX", "notice", "remember 1");
 
     private final Set<String> seen = new HashSet<>();
-    private final List<String> failures = new ArrayList<>();
+    private final Recipient recipient = new Recipient(new AccountId(UUID.randomUUID()), "lists");
+    private final Logger log = (Logger) LoggerFactory.getLogger(RecipientActions.class);
+    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
     private final List<String> notices = new ArrayList<>();
     private final Steps steps = new Steps();
 
-    /** Records the steps. Those in {@code refused} fail. */
-    private final class Steps implements FilterActions {
-        private final List<String> done = new ArrayList<>();
+    @BeforeEach
+    void listen() {
+        logged.start();
+        log.setLevel(Level.INFO);
+        log.setAdditive(false);
+        log.addAppender(logged);
+    }
+
+    @AfterEach
+    void stopListening() {
+        log.detachAppender(logged);
+        log.setAdditive(true);
+        log.setLevel(null);
+    }
+
+    /** The reasons of the failures that were logged for this account. */
+    private List<String> failures() {
+        synchronized (logged) {
+            return logged.list.stream()
+                    .map(ILoggingEvent::getKeyValuePairs)
+                    .filter(facts -> facts.getFirst().value.equals(recipient.account()))
+                    .map(facts -> String.valueOf(facts.getLast().value))
+                    .toList();
+        }
+    }
+
+    /** A store and a relay that record their steps. Those in {@code refused} fail. */
+    private final class Steps implements MailStore, Relay.Connection {
+        private final List<String> done = new CopyOnWriteArrayList<>();
         private final Map<String, MailError> refused = new HashMap<>();
 
         private void step(String text) {
@@ -64,38 +107,48 @@ class FilteredDeliveryTest {
         }
 
         @Override
-        public void store(MailboxName mailbox, Flags flags, Optional<RawText> header) {
-            step("store " + mailbox + (flags.isEmpty() ? "" : " " + flags));
+        public Optional<Recipient> find(LoginName address) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public void create(MailboxName mailbox, Optional<SpecialUse> use) {
-            step("create " + mailbox);
+        public DeliveryResult deliver(Recipient recipient, OpId delivery, Content message) {
+            throw new UnsupportedOperationException();
         }
 
         @Override
-        public void offer(String address, Optional<RawText> header) {
-            step("offer " + address);
-        }
-
-        @Override
-        public void replyLater(AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
-            try {
-                reply(reply);
-            } catch (MailException failure) {
-                ifFailed.accept(failure);
+        public void store(
+                AccountId account, MailboxName mailbox, Flags flags, OpId id, Content message) {
+            var text = new StringBuilder();
+            message.read(piece -> text.append(new String(piece, StandardCharsets.UTF_8)));
+            if (text.toString().equals(MAIL)) {
+                step("store " + mailbox + (flags.isEmpty() ? "" : " " + flags));
+            } else {
+                step("notice");
+                notices.add(text.toString());
             }
         }
 
         @Override
-        public void storeNotice(String key, byte[] notice) {
-            step("notice");
-            notices.add(new String(notice, StandardCharsets.UTF_8));
+        public void create(AccountId account, MailboxName mailbox, Optional<SpecialUse> use) {
+            step("create " + mailbox);
         }
 
         @Override
-        public void redirect(String address, Optional<RawText> header) {
-            step("redirect " + address);
+        public void remember(AccountId account, Map<String, Duration> ids) {
+            step("remember " + ids.size());
+            seen.addAll(ids.keySet());
+            seen.removeIf(key -> Duration.ZERO.equals(ids.get(key)));
+        }
+
+        @Override
+        public void offer(Relay.Forward mail) {
+            step("offer " + mail.recipient());
+        }
+
+        @Override
+        public void forward(Relay.Forward mail) {
+            step("redirect " + mail.recipient());
         }
 
         @Override
@@ -104,16 +157,7 @@ class FilteredDeliveryTest {
         }
 
         @Override
-        public void remember(Map<String, Duration> ids) {
-            step("remember " + ids.size());
-            seen.addAll(ids.keySet());
-            seen.removeIf(key -> Duration.ZERO.equals(ids.get(key)));
-        }
-
-        @Override
-        public void failed(RuntimeException failure) {
-            failures.add(String.valueOf(failure.getMessage()));
-        }
+        public void close() {}
     }
 
     private static ListedMailbox mailbox(String name, Optional<SpecialUse> use) {
@@ -124,7 +168,6 @@ class FilteredDeliveryTest {
     /** Returns what was done. */
     private List<String> deliver(String script) {
         steps.done.clear();
-        var delivery = Running.delivery("ada@example.com", "me+lists@example.org", MAIL);
         var account =
                 new FilteredAccount(
                         script,
@@ -136,27 +179,22 @@ class FilteredDeliveryTest {
                         MailboxName.INBOX,
                         seen);
         var mail =
-                new MailFilter.Mail(
-                        delivery.sender(),
-                        delivery.recipient(),
-                        "",
-                        delivery.message(),
-                        delivery.content()::open);
-        try (var interpreter = new Interpreter(Running.CLOCK)) {
-            interpreter
-                    .deliver(account, mail, steps)
-                    .ifPresent(refusal -> steps.done.add("refuse: " + refusal));
+                new Arrival(
+                        "ada@example.com",
+                        "me+lists@example.org",
+                        recipient,
+                        new OpId(UUID.randomUUID()),
+                        false,
+                        false,
+                        new ShortContent(MAIL.getBytes(StandardCharsets.UTF_8)));
+        // Closing the outbox waits for automatic replies.
+        try (var outbox = new Outbox(() -> steps, new SimpleMeterRegistry());
+                var filter = new SieveFilter(steps, outbox, Clock.systemUTC())) {
+            if (filter.deliver(mail, account, () -> {}) instanceof FilterResult.Refused refused) {
+                steps.done.add("refuse: " + refused.reason());
+            }
         }
         return List.copyOf(steps.done);
-    }
-
-    @Test
-    void reportsTheFirstError() {
-        var language = new SieveLanguage();
-        assertEquals(Optional.empty(), language.error("keep;"));
-        assertEquals(
-                Optional.of("line 1, column 1: redirect needs an address"),
-                language.error("redirect; redirect;"));
     }
 
     @Test
@@ -189,7 +227,7 @@ class FilteredDeliveryTest {
                         """));
         assertEquals(List.of("refuse: no"), deliver("require \"reject\"; reject \"no\";"));
         assertEquals(List.of(), deliver("discard;"));
-        assertEquals(List.of(), failures);
+        assertEquals(List.of(), failures());
     }
 
     @Test
@@ -197,7 +235,7 @@ class FilteredDeliveryTest {
         assertEquals(KEPT, deliver("discard"));
         assertEquals(List.of("store INBOX"), deliver("discard"));
         assertEquals(KEPT, deliver("keep"));
-        assertEquals(3, failures.size());
+        assertEquals(3, failures().size());
         assertTrue(notices.getFirst().contains("The script: line 1, column 8: expected"));
     }
 
@@ -215,7 +253,7 @@ class FilteredDeliveryTest {
                         "store New is refused",
                         "store INBOX [\\Seen] is refused",
                         "offer a@example.net is refused"),
-                failures);
+                failures());
     }
 
     /** The MTA sends the message again, and nothing has been sent to others yet. */

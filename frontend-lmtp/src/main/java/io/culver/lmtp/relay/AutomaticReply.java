@@ -1,4 +1,4 @@
-package io.culver.model.sieve;
+package io.culver.lmtp.relay;
 
 import java.util.List;
 

@@ -1,13 +1,12 @@
-package io.culver.sieve.execution;
+package io.culver.sieve;
 
 import io.culver.model.sieve.ScriptLanguage;
-import io.culver.sieve.SieveScript;
 import io.culver.sieve.syntax.SieveException;
 import io.culver.sieve.syntax.SieveLimits;
 import java.util.Optional;
 import java.util.Set;
 
-/** Sieve, as {@link Interpreter} runs it. */
+/** Sieve, for those who only check scripts. */
 public final class SieveLanguage implements ScriptLanguage {
     @Override
     public Set<String> extensions() {
