@@ -174,11 +174,6 @@
       <artifactId>culver-testkit</artifactId>
       <scope>test</scope>
     </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- The schema of the Kubernetes API, for deploy/k8s. -->
     <dependency>
       <groupId>io.fabric8</groupId>

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
  * rounds, and every second round has the opposite order.
  */
 final class BenchmarkRun implements Measurements {
-    static final String OURS = "Culver";
+    static final String OURS = Report.OURS;
 
     private static final int ROUNDS = 3;
     private static final int ROUNDS_QUICK = 2;

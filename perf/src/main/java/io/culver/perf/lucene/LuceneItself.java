@@ -56,22 +56,33 @@ public final class LuceneItself implements AutoCloseable {
         }
     }
 
+    /** A query, which only this class can read. */
+    public static final class Search {
+        private final Query query;
+
+        private Search(Query query) {
+            this.query = query;
+        }
+    }
+
     /** Messages in which a header field of this name contains the text. */
-    public static Query header(String name, String part) {
-        return containing(IndexFields.HEADER, IndexFields.headerPrefix(name).utf8ToString(), part);
+    public static Search header(String name, String part) {
+        String prefix = IndexFields.headerPrefix(name).utf8ToString();
+        return new Search(containing(IndexFields.HEADER, prefix, part));
     }
 
     /** Messages in which a word of the body contains the text. */
-    public static Query body(String part) {
-        return containing(IndexFields.BODY_TERMS, "", part);
+    public static Search body(String part) {
+        return new Search(containing(IndexFields.BODY_TERMS, "", part));
     }
 
     /** Messages in which a word of the body or a header field contains the text. */
-    public static Query text(String part) {
-        return new BooleanQuery.Builder()
-                .add(body(part), BooleanClause.Occur.SHOULD)
-                .add(containing(IndexFields.HEADER, "", part), BooleanClause.Occur.SHOULD)
-                .build();
+    public static Search text(String part) {
+        return new Search(
+                new BooleanQuery.Builder()
+                        .add(body(part).query, BooleanClause.Occur.SHOULD)
+                        .add(containing(IndexFields.HEADER, "", part), BooleanClause.Occur.SHOULD)
+                        .build());
     }
 
     private static Query containing(String field, String prefix, String part) {
@@ -83,9 +94,9 @@ public final class LuceneItself implements AutoCloseable {
      * Milliseconds to find all matching messages; empty if there are none. The newest messages may
      * not be committed yet.
      */
-    public OptionalDouble millis(Query query) throws IOException {
+    public OptionalDouble millis(Search search) throws IOException {
         long begin = System.nanoTime();
-        int found = new IndexSearcher(index).count(query);
+        int found = new IndexSearcher(index).count(search.query);
         double millis = (System.nanoTime() - begin) / NANOS_IN_MILLI;
         return found == 0 ? OptionalDouble.empty() : OptionalDouble.of(millis);
     }

@@ -20,7 +20,6 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.apache.lucene.search.Query;
 
 /**
  * Measures SEARCH by each key that takes a text. The texts are parts of words, phrases and header
@@ -53,7 +52,7 @@ public final class SearchTexts implements Measure {
             String keys,
             double millis,
             Function<MailSample, Stream<String>> texts,
-            Optional<Function<String, Query>> lucene) {}
+            Optional<Function<String, LuceneItself.Search>> lucene) {}
 
     private static final List<Kind> KINDS =
             List.of(
@@ -76,7 +75,7 @@ public final class SearchTexts implements Measure {
                 Optional.of(part -> LuceneItself.header(field, part)));
     }
 
-    private static Kind partOfWord(String key, Function<String, Query> lucene) {
+    private static Kind partOfWord(String key, Function<String, LuceneItself.Search> lucene) {
         return new Kind(
                 key + ", within a word",
                 key,
@@ -177,7 +176,7 @@ public final class SearchTexts implements Measure {
 
     private void measureLucene(
             Kind kind,
-            Function<String, Query> query,
+            Function<String, LuceneItself.Search> query,
             Outcome warming,
             Outcome outcome,
             CulverProcess culver,

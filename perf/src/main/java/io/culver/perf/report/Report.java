@@ -14,6 +14,9 @@ import java.util.function.UnaryOperator;
  * round by round, because a machine's speed changes with time.
  */
 public final class Report {
+    /** The column of Culver's figures. */
+    public static final String OURS = "Culver";
+
     private final Map<Quantity, Map<String, TreeMap<Integer, Samples>>> figures =
             new LinkedHashMap<>();
     private final List<String> remarks = new ArrayList<>();

@@ -8,6 +8,7 @@ import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
 import io.culver.perf.report.Target;
 import io.culver.perf.report.Unit;
+import io.culver.perf.service.cassandra.DriverCommits;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.culver.storage.cassandra.CassandraConfig;
@@ -87,7 +88,7 @@ final class CommitRate {
                                         .formatted(accounts, clients),
                                 Unit.COMMITS_PER_SECOND)
                         .withTarget(Target.atLeast(SHARE * driverRate.median()));
-        report.add(ServiceBenchmark.OURS, quantity, Samples.of(ours));
+        report.add(Report.OURS, quantity, Samples.of(ours));
         report.add("The driver alone", quantity, driverRate);
     }
 

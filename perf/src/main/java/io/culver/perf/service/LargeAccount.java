@@ -135,7 +135,7 @@ final class LargeAccount {
         var checkpoints = service.meters().get("culver_owner_checkpoint_size_bytes").summary();
         restart();
         report.add(
-                ServiceBenchmark.OURS,
+                Report.OURS,
                 Quantity.of("Checkpoints, for each octet of the log", Unit.OCTETS)
                         .withTarget(Target.atMost(CHECKPOINTS)),
                 Samples.of(checkpoints.totalAmount() / logged));
@@ -165,7 +165,7 @@ final class LargeAccount {
     }
 
     private void add(String what, Unit unit, List<Double> samples) {
-        report.add(ServiceBenchmark.OURS, Quantity.of(what, unit), Samples.of(samples));
+        report.add(Report.OURS, Quantity.of(what, unit), Samples.of(samples));
     }
 
     private interface Call {

@@ -14,6 +14,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.CreateRequest;
@@ -79,11 +80,13 @@ final class LocalMailboxService implements AutoCloseable {
     }
 
     MailboxesGrpc.MailboxesBlockingStub mailboxes() {
-        return MailboxesGrpc.newBlockingStub(server.channel());
+        return MailboxesGrpc.newBlockingStub(server.channel())
+                .withDeadlineAfter(ServiceCalls.SILENCE);
     }
 
     MessagesGrpc.MessagesBlockingStub messages() {
-        return MessagesGrpc.newBlockingStub(server.channel());
+        return MessagesGrpc.newBlockingStub(server.channel())
+                .withDeadlineAfter(ServiceCalls.SILENCE);
     }
 
     static ByteString newOp() {

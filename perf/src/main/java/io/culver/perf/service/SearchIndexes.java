@@ -11,6 +11,7 @@ import io.culver.perf.report.Samples;
 import io.culver.perf.report.Unit;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.sample.MailGenerator;
@@ -19,6 +20,7 @@ import io.culver.search.SearchService;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.index.IndexSettings;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
@@ -110,7 +112,7 @@ final class SearchIndexes {
     }
 
     private void add(String what, Unit unit, List<Double> samples) {
-        report.add(ServiceBenchmark.OURS, Quantity.of(what, unit), Samples.of(samples));
+        report.add(Report.OURS, Quantity.of(what, unit), Samples.of(samples));
     }
 
     private List<Double> millis(List<Run> runs) {
@@ -147,9 +149,8 @@ final class SearchIndexes {
                                 meters);
                 var server = InProcessServer.start(List.of(service.definition()), threads)) {
             double empty = LocalMailboxService.heap();
-            var stub = SearchGrpc.newBlockingStub(server.channel());
             long begin = System.nanoTime();
-            searchAll(stub);
+            searchAll(server.channel());
             double seconds = (System.nanoTime() - begin) / 1e9;
             double open = meters.get("search_open_indexes").gauge().value();
             return new Run(
@@ -159,7 +160,11 @@ final class SearchIndexes {
         }
     }
 
-    private void searchAll(SearchGrpc.SearchBlockingStub stub) throws Exception {
+    private static SearchGrpc.SearchBlockingStub stub(Channel channel) {
+        return SearchGrpc.newBlockingStub(channel).withDeadlineAfter(ServiceCalls.SILENCE);
+    }
+
+    private void searchAll(Channel channel) throws Exception {
         try (var clients = Executors.newFixedThreadPool(CLIENTS)) {
             List<Future<?>> searches = new ArrayList<>();
             accounts.forEach((account, modSeq) -> {
@@ -169,7 +174,7 @@ final class SearchIndexes {
                                 .addCriteria(CriteriaCodec.encode(TEXT))
                                 .setMinSeq(modSeq)
                                 .build();
-                searches.add(clients.submit(() -> search(stub, request)));
+                searches.add(clients.submit(() -> search(stub(channel), request)));
             });
             for (Future<?> search : searches) {
                 search.get();

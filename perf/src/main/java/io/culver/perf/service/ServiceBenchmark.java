@@ -4,15 +4,14 @@ import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
 import io.culver.perf.report.MarkdownTable;
 import io.culver.perf.report.Report;
+import io.culver.perf.service.cassandra.Compactions;
+import io.culver.perf.service.embedded.StoredSizes;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
 /** {@code perf/service}: runs one measure, and keeps its figures as {@link KeptResults}. */
 public final class ServiceBenchmark {
-    /** The column of Culver's figures. */
-    static final String OURS = "Culver";
-
     private static final String USAGE =
             """
             Usage: perf/service MEASURE [ARGUMENTS]
@@ -51,7 +50,7 @@ public final class ServiceBenchmark {
         Map<String, String> setting = Machine.setting(command);
         var report = new Report();
         measurement.run(report);
-        String results = new MarkdownTable(OURS).write(setting, report);
+        String results = new MarkdownTable(Report.OURS).write(setting, report);
         System.out.println("\n" + results);
         KeptResults.of(Path.of(arguments[0]), command).finish(results);
         System.exit(0); // the services' threads may still run

@@ -1,14 +1,12 @@
 package io.culver.standalone.command;
 
-import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.standalone.administration.MessageCount;
 import java.io.PrintWriter;
-import java.util.function.Consumer;
 
 /** Prints now and then how many messages of an account were read. */
-final class MoveProgress implements Consumer<AccountParts> {
+final class MoveProgress extends MessageCount {
     private final String account;
     private final ProgressLines lines;
-    private long messages;
 
     MoveProgress(String account, PrintWriter out) {
         this.account = account;
@@ -16,8 +14,7 @@ final class MoveProgress implements Consumer<AccountParts> {
     }
 
     @Override
-    public void accept(AccountParts parts) {
-        messages += parts.getContentsList().stream().filter(it -> it.getFirstChunk() == 0).count();
+    protected void counted(long messages) {
         lines.print("%s: %d messages".formatted(account, messages));
     }
 }

@@ -1,4 +1,4 @@
-package io.culver.perf.service;
+package io.culver.perf.service.embedded;
 
 import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
@@ -20,7 +20,7 @@ import org.rocksdb.RocksIterator;
 /**
  * Measures how many octets an embedded store holds for each message, before RocksDB's compression.
  */
-final class StoredSizes {
+public final class StoredSizes {
     /** The column family with one row for each message. */
     private static final String METAS = "meta";
 
@@ -28,13 +28,13 @@ final class StoredSizes {
 
     private record Size(long rows, long octets) {}
 
-    static void measure(String directory, Report report) throws RocksDBException {
+    public static void measure(String directory, Report report) throws RocksDBException {
         Map<String, Size> sizes = sizes(directory);
         long messages = sizes.getOrDefault(METAS, new Size(0, 0)).rows;
         report.remark("Messages", String.valueOf(messages));
         sizes.forEach((family, size) ->
                 report.add(
-                        ServiceBenchmark.OURS,
+                        Report.OURS,
                         Quantity.of("Stored for each message: " + family, Unit.OCTETS),
                         Samples.of((double) size.octets / Math.max(1, messages))));
     }

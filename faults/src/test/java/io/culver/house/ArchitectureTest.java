@@ -3,11 +3,14 @@ package io.culver.house;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -20,14 +23,19 @@ import io.culver.mailbox.store.Store;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of ARCHITECTURE.md: layers point inward, and each technology has one home. */
 class ArchitectureTest {
+    /** Large, and not ours. The rules still see who uses them. */
+    private static final Pattern GENERATED = Pattern.compile(".*/io/culver/proto/\\w+/v1/.*");
+
     private static JavaClasses classes;
 
     @BeforeAll
@@ -41,7 +49,31 @@ class ArchitectureTest {
         classes =
                 new ClassFileImporter()
                         .withImportOption(location -> !location.contains(tests))
+                        .withImportOption(location -> !location.matches(GENERATED))
                         .importPackages("io.culver");
+    }
+
+    /** A rule holds for nothing in a module that is missing from the class path. */
+    @Test
+    void allModulesAreRead() {
+        for (String name :
+                List.of(
+                        "model",
+                        "proto",
+                        "sieve",
+                        "storage",
+                        "accounts",
+                        "mailbox",
+                        "search",
+                        "imap",
+                        "lmtp",
+                        "transfer",
+                        "standalone",
+                        "testkit",
+                        "perf",
+                        "faults")) {
+            assertTrue(classes.containPackage("io.culver." + name), name);
+        }
     }
 
     @Test
@@ -185,10 +217,13 @@ class ArchitectureTest {
                                 "..grpc..",
                                 "..codec..",
                                 "io.culver.proto..",
-                                "io.culver.standalone..")
+                                "io.culver.standalone.administration",
+                                "io.culver.perf.service")
                         .should()
-                        .dependOnClassesThat()
-                        .resideInAnyPackage("com.google.protobuf..", "io.culver.proto.(*).v1.."));
+                        .dependOnClassesThat(
+                                resideInAnyPackage(
+                                                "com.google.protobuf..", "io.culver.proto.(*).v1..")
+                                        .and(not(simpleNameEndingWith("Exception")))));
     }
 
     @Test
@@ -295,7 +330,10 @@ class ArchitectureTest {
                 noClasses()
                         .that()
                         .resideOutsideOfPackages(
-                                "io.culver.file..", "io.culver.testkit..", "io.culver.perf..")
+                                "io.culver.file..",
+                                "io.culver.testkit..",
+                                "io.culver.perf..",
+                                "io.culver.faults.nemesis")
                         .should()
                         .callMethodWhere(
                                 describe(

@@ -1,4 +1,4 @@
-package io.culver.perf.service;
+package io.culver.perf.service.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -7,7 +7,7 @@ import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
 import io.culver.perf.report.Unit;
-import io.culver.perf.service.CompactedTable.Shape;
+import io.culver.perf.service.cassandra.CompactedTable.Shape;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
@@ -25,7 +25,7 @@ import java.util.concurrent.locks.LockSupport;
  * Compares strategies of compaction by Cassandra's own counts. All sizes are a thousandth of the
  * usual ones, so a mebibyte stands for a gibibyte. Compactions end before the next flush.
  */
-final class Compactions {
+public final class Compactions {
     private static final String UNIFIED =
             "'class': 'UnifiedCompactionStrategy', 'target_sstable_size': '1MiB',"
                     + " 'min_sstable_size': '100KiB', 'scaling_parameters': ";
@@ -33,7 +33,7 @@ final class Compactions {
     /** The options of each strategy, by its column. */
     private static final List<Map.Entry<String, String>> STRATEGIES =
             List.of(
-                    Map.entry(ServiceBenchmark.OURS, UNIFIED + "'T4'"),
+                    Map.entry(Report.OURS, UNIFIED + "'T4'"),
                     Map.entry(
                             "Size-tiered",
                             "'class': 'SizeTieredCompactionStrategy', 'min_sstable_size': 51200"),
@@ -68,7 +68,8 @@ final class Compactions {
     }
 
     /** Starts a Cassandra node, and fills each table with {@code mebibytes}, one for each flush. */
-    static void measure(int mebibytes, Report report) throws IOException, InterruptedException {
+    public static void measure(int mebibytes, Report report)
+            throws IOException, InterruptedException {
         var setting =
                 new NodeSetting(
                         CommitLogSync.PERIODIC,

@@ -1,4 +1,4 @@
-package io.culver.perf.service;
+package io.culver.perf.service.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -17,7 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Executes batches like those of the mailbox service's commits, with Cassandra's driver alone. */
-final class DriverCommits implements AutoCloseable {
+public final class DriverCommits implements AutoCloseable {
     private static final String CREATE =
             """
             INSERT INTO account_log (account_id, seq, head_seq, floor_seq, status, format)
@@ -42,7 +42,7 @@ final class DriverCommits implements AutoCloseable {
     private final PreparedStatement entry;
 
     /** Uses the keyspace of an existing store. */
-    DriverCommits(CassandraConfig config) {
+    public DriverCommits(CassandraConfig config) {
         session =
                 CqlSession.builder()
                         .addContactPoints(config.contactPoints())
@@ -69,7 +69,7 @@ final class DriverCommits implements AutoCloseable {
      * @param octets the size of each entry
      * @return the number of batches
      */
-    long commit(int logs, int entriesPerBatch, int octets, Duration time)
+    public long commit(int logs, int entriesPerBatch, int octets, Duration time)
             throws InterruptedException, ExecutionException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             List<UUID> accounts = new ArrayList<>();

@@ -1,4 +1,4 @@
-package io.culver.perf.service;
+package io.culver.perf.service.cassandra;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
