@@ -1,6 +1,5 @@
 package io.culver.mime;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /** A growing buffer with a maximum size. Further octets are dropped. */
@@ -58,11 +57,6 @@ final class OctetBuffer {
     boolean holds(byte[] expected, int from) {
         int to = from + expected.length;
         return to <= length && Arrays.equals(octets, from, to, expected, 0, expected.length);
-    }
-
-    /** The octets as ISO 8859-1 characters. */
-    String toText() {
-        return new String(octets, 0, length, StandardCharsets.ISO_8859_1);
     }
 
     byte[] toArray() {

@@ -1,11 +1,7 @@
 package io.culver.perf;
 
-import io.culver.model.LoginName;
-import io.culver.model.Secret;
 import io.culver.perf.server.MailServer;
 import io.culver.perf.server.MemoryUse;
-import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -27,9 +23,7 @@ final class InProcessCulver implements MailServer {
     InProcessCulver(Path data) throws IOException {
         this.data = data;
         start();
-        try (AdministrationClient client = AdministrationClient.open(data)) {
-            var _ = client.addAccount(new LoginName(ACCOUNT), Secret.of(PASSWORD));
-        }
+        TestServer.addAccount(data, ACCOUNT, PASSWORD);
     }
 
     @Override
@@ -52,21 +46,7 @@ final class InProcessCulver implements MailServer {
 
     @Override
     public void start() throws IOException {
-        server =
-                CulverServer.start(
-                        Settings.of(
-                                Map.of(
-                                        "culver.store",
-                                        "embedded",
-                                        "culver.data",
-                                        data.toString(),
-                                        "culver.imap.port",
-                                        0,
-                                        "culver.imap.insecure-plaintext-login",
-                                        true,
-                                        // their readers are processes that take seconds to start
-                                        "culver.search.attachments",
-                                        false)));
+        server = TestServer.start(data, Map.of());
     }
 
     @Override

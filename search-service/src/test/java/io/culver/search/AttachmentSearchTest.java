@@ -15,22 +15,14 @@ import io.culver.search.copy.MemoryCopies;
 import io.culver.search.extract.SampleDocuments;
 import io.culver.search.ingest.MemoryFeed;
 import io.culver.search.limits.SearchLimits;
-import io.grpc.ManagedChannel;
-import io.grpc.Server;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.grpc.inprocess.InProcessServerBuilder;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Executors;
 import java.util.stream.LongStream;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.DocValues;
@@ -51,10 +43,7 @@ class AttachmentSearchTest {
 
     @TempDir private Path directory;
     private final MemoryFeed feed = new MemoryFeed();
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private SearchService service;
-    private Server server;
-    private ManagedChannel channel;
+    private SearchRig node;
 
     @BeforeEach
     void start() throws IOException {
@@ -62,29 +51,12 @@ class AttachmentSearchTest {
     }
 
     private void start(SearchConfig config) throws IOException {
-        service =
-                SearchService.start(
-                        config,
-                        feed,
-                        new MemoryCopies(),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        meters);
-        String name = UUID.randomUUID().toString();
-        server =
-                InProcessServerBuilder.forName(name)
-                        .executor(Executors.newVirtualThreadPerTaskExecutor())
-                        .addService(service.definition())
-                        .build()
-                        .start();
-        channel = InProcessChannelBuilder.forName(name).build();
+        node = new SearchRig(config, feed, new MemoryCopies());
     }
 
     @AfterEach
     void stop() {
-        channel.shutdownNow();
-        server.shutdownNow();
-        service.close();
+        node.close();
     }
 
     @Test
@@ -101,8 +73,8 @@ class AttachmentSearchTest {
         assertEquals(List.of(2L), found(new SearchCriteria.Body("quoll"), seq));
         assertEquals(List.of(3L), found(new SearchCriteria.Body("in archive"), seq));
         assertEquals(List.of(3L), found(new SearchCriteria.Body("numbat"), seq));
-        assertEquals(2, meters.get("search_attachments_total").counter().count());
-        assertEquals(1, meters.get("search_attachment_workers").gauge().value());
+        assertEquals(2, node.meters().get("search_attachments_total").counter().count());
+        assertEquals(1, node.meters().get("search_attachment_workers").gauge().value());
     }
 
     @Test
@@ -121,7 +93,7 @@ class AttachmentSearchTest {
         assertEquals(List.of(1L, 2L, 3L, 4L, 5L), found(new SearchCriteria.Body("nocturnal"), seq));
         assertEquals(List.of(3L), found(new SearchCriteria.Body("table.html"), seq));
         assertEquals(1, skipped("size")); // the other reasons depend on the machine's speed
-        service.close();
+        node.close();
         assertTrue(skippedInIndex() >= 4); // a busy machine may skip harmless ones, too
     }
 
@@ -134,7 +106,8 @@ class AttachmentSearchTest {
     }
 
     private double skipped(String reason) {
-        return meters.get("search_attachments_skipped_total")
+        return node.meters()
+                .get("search_attachments_skipped_total")
                 .tag("reason", reason)
                 .counter()
                 .count();
@@ -166,9 +139,9 @@ class AttachmentSearchTest {
         assertEquals(List.of(1L), found(new SearchCriteria.Body("wombat"), seq));
         assertEquals(List.of(1L), found(new SearchCriteria.Body("quoll"), seq));
         assertEquals(List.of(), found(new SearchCriteria.Body("marsupial"), seq));
-        assertEquals(0, meters.get("search_attachment_workers").gauge().value());
+        assertEquals(0, node.meters().get("search_attachment_workers").gauge().value());
         assertEquals(1, skipped("off"));
-        service.close();
+        node.close();
         assertEquals(1, skippedInIndex());
     }
 
@@ -186,7 +159,7 @@ class AttachmentSearchTest {
 
     private List<Long> found(SearchCriteria criteria, ModSeq minSeq) throws IOException {
         QueryResponse response =
-                SearchGrpc.newBlockingStub(channel)
+                SearchGrpc.newBlockingStub(node.channel())
                         .withDeadlineAfter(LONG)
                         .query(
                                 QueryRequest.newBuilder()

@@ -12,10 +12,12 @@ import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.search.copy.CopySettings;
 import io.culver.search.copy.CopyStore;
 import io.culver.search.ingest.AccountFeed;
+import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -95,6 +97,14 @@ final class SearchRig implements AutoCloseable {
 
     private SearchGrpc.SearchBlockingStub stub() {
         return SearchGrpc.newBlockingStub(channel).withDeadlineAfter(Duration.ofMinutes(1));
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    MeterRegistry meters() {
+        return meters;
     }
 
     /** The value of a counter or gauge. */

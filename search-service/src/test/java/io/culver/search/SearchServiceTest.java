@@ -22,19 +22,12 @@ import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.search.copy.MemoryCopies;
 import io.culver.search.ingest.MemoryFeed;
 import io.culver.search.limits.SearchLimits;
-import io.grpc.ManagedChannel;
-import io.grpc.Server;
 import io.grpc.StatusRuntimeException;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.grpc.inprocess.InProcessServerBuilder;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,38 +52,18 @@ class SearchServiceTest {
 
     @TempDir private Path directory;
     private final MemoryFeed feed = new MemoryFeed();
-    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private SearchService service;
-    private Server server;
-    private ManagedChannel channel;
+    private SearchRig node;
     private SearchGrpc.SearchBlockingStub search;
 
     @BeforeEach
     void start() throws IOException {
-        service =
-                SearchService.start(
-                        SearchConfig.of(directory),
-                        feed,
-                        new MemoryCopies(),
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        meters);
-        String name = UUID.randomUUID().toString();
-        server =
-                InProcessServerBuilder.forName(name)
-                        .executor(Executors.newVirtualThreadPerTaskExecutor())
-                        .addService(service.definition())
-                        .build()
-                        .start();
-        channel = InProcessChannelBuilder.forName(name).build();
-        search = SearchGrpc.newBlockingStub(channel);
+        node = new SearchRig(SearchConfig.of(directory), feed, new MemoryCopies());
+        search = SearchGrpc.newBlockingStub(node.channel());
     }
 
     @AfterEach
     void stop() {
-        channel.shutdownNow();
-        server.shutdownNow();
-        service.close();
+        node.close();
     }
 
     private void restart() throws IOException {
@@ -140,7 +113,7 @@ class SearchServiceTest {
     }
 
     private int indexed() {
-        return (int) meters.get("search_indexed_messages_total").functionCounter().count();
+        return (int) node.meters().get("search_indexed_messages_total").functionCounter().count();
     }
 
     @Test
@@ -325,7 +298,10 @@ class SearchServiceTest {
         var tooLong = new SearchCriteria.Text("x".repeat(SearchLimits.CRITERION_CHARS + 1));
         assertEquals(MailError.LIMIT, refusal(ANNE, tooLong, seq));
         assertEquals(
-                1, meters.counter("search_limit_hits_total", "limit", "criterion-chars").count());
+                1,
+                node.meters()
+                        .counter("search_limit_hits_total", "limit", "criterion-chars")
+                        .count());
     }
 
     @Test

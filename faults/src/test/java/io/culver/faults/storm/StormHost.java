@@ -53,7 +53,7 @@ import java.util.UUID;
 
 /**
  * The real server in this process with the memory store: a mailbox service, a search service and
- * two front ends. Calls of the front ends pass the interceptor of the test.
+ * two front ends. Calls of the front ends pass the interceptors of the test.
  */
 final class StormHost implements AutoCloseable {
     static final String PASSWORD = "correct horse";
@@ -81,7 +81,7 @@ final class StormHost implements AutoCloseable {
      *
      * @param folder an empty directory
      */
-    StormHost(int users, Path folder, ClientInterceptor between) throws IOException {
+    StormHost(int users, Path folder, ClientInterceptor... between) throws IOException {
         mailboxService =
                 new MailboxService(
                         new MailboxServiceConfig(

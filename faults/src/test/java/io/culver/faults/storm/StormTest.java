@@ -19,7 +19,7 @@ class StormTest {
 
     @RepeatedTest(2)
     void nothingIsViolated(RepetitionInfo repetition) throws Exception {
-        try (var host = new StormHost(ShortStorm.USERS, folder, new PassThrough())) {
+        try (var host = new StormHost(ShortStorm.USERS, folder)) {
             var storm =
                     ShortStorm.at(host.endpoints(), repetition.getCurrentRepetition(), OPERATIONS);
             assertEquals("", storm.violations());

@@ -3,10 +3,7 @@ package io.culver.perf.day;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.LoginName;
-import io.culver.model.Secret;
-import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.config.Settings;
+import io.culver.perf.TestServer;
 import io.culver.standalone.server.CulverServer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,35 +35,21 @@ class DayTest {
     void addAccounts() throws Exception {
         servers = Servers.of(List.of(), List.of(), Trust.all());
         startServer();
-        try (AdministrationClient client = AdministrationClient.open(data)) {
-            for (Login login : ACCOUNTS) {
-                var _ = client.addAccount(new LoginName(login.name()), Secret.of(login.password()));
-            }
-        }
+        ACCOUNTS.forEach(it -> TestServer.addAccount(data, it.name(), it.password()));
         Inboxes.fill(servers, ACCOUNTS, 30, _ -> {});
     }
 
     private void startServer() throws IOException {
         server =
-                CulverServer.start(
-                        Settings.of(
-                                Map.of(
-                                        "culver.store",
-                                        "embedded",
-                                        "culver.data",
-                                        data.toString(),
-                                        "culver.imap.port",
-                                        0,
-                                        "culver.imap.insecure-plaintext-login",
-                                        true,
-                                        "culver.imap.drain-seconds",
-                                        1,
-                                        "culver.lmtp.enabled",
-                                        true,
-                                        "culver.lmtp.port",
-                                        0,
-                                        "culver.search.attachments",
-                                        false)));
+                TestServer.start(
+                        data,
+                        Map.of(
+                                "culver.imap.drain-seconds",
+                                1,
+                                "culver.lmtp.enabled",
+                                true,
+                                "culver.lmtp.port",
+                                0));
         servers.imap()
                 .set(
                         List.of(

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,17 +24,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BodySearchTest {
     private static final int LONG = 100_000;
 
-    @TempDir private Path directory;
-    private OneAccount account;
+    @AutoClose private OneAccount account;
 
     @BeforeEach
-    void open() {
+    void open(@TempDir Path directory) {
         account = new OneAccount(directory);
-    }
-
-    @AfterEach
-    void close() {
-        account.close();
     }
 
     @ParameterizedTest

@@ -8,7 +8,7 @@ import io.culver.model.SearchCriteria;
 import io.culver.model.SearchCriteria.Fuzzy;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,17 +21,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * <p>Rule J19.
  */
 class FuzzySearchTest {
-    @TempDir private Path directory;
-    private OneAccount account;
+    @AutoClose private OneAccount account;
 
     @BeforeEach
-    void open() {
+    void open(@TempDir Path directory) {
         account = new OneAccount(directory);
-    }
-
-    @AfterEach
-    void close() {
-        account.close();
     }
 
     /** Forms by the rules of the text's language. */

@@ -6,7 +6,7 @@ import io.culver.mime.text.MailText.Field;
 import io.culver.model.SearchCriteria;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,17 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeaderSearchTest {
     private static final int LONG = 100_000;
 
-    @TempDir private Path directory;
-    private OneAccount account;
+    @AutoClose private OneAccount account;
 
     @BeforeEach
-    void open() {
+    void open(@TempDir Path directory) {
         account = new OneAccount(directory);
-    }
-
-    @AfterEach
-    void close() {
-        account.close();
     }
 
     @ParameterizedTest
