@@ -72,8 +72,8 @@ final class ImportedFolders {
         return renamed;
     }
 
-    /** Creates the mailbox unless it exists. Returns the reason if the account cannot have it. */
-    Optional<String> create(MailboxName name) {
+    /** Creates the mailbox unless it exists. Returns false if there is a {@link #refusal}. */
+    boolean create(MailboxName name) {
         return create(name, Optional.empty());
     }
 
@@ -85,7 +85,7 @@ final class ImportedFolders {
         MailboxName name = mailbox(folder.name());
         name.parent().ifPresent(this::createParent);
         Optional<SpecialUse> use = folder.use().filter(each -> !uses.containsKey(each));
-        if (create(name, use).isEmpty() && folder.isSubscribed() && subscribed.add(name)) {
+        if (create(name, use) && folder.isSubscribed() && subscribed.add(name)) {
             mail.subscribe(name);
         }
         return name;
@@ -100,13 +100,13 @@ final class ImportedFolders {
     private void createParent(MailboxName name) {
         if (!existing.contains(name)) {
             name.parent().ifPresent(this::createParent);
-            if (create(name).isEmpty() && subscribed.add(name)) {
+            if (create(name) && subscribed.add(name)) {
                 mail.subscribe(name);
             }
         }
     }
 
-    private Optional<String> create(MailboxName name, Optional<SpecialUse> use) {
+    private boolean create(MailboxName name, Optional<SpecialUse> use) {
         if (!existing.contains(name) && !refused.containsKey(name)) {
             try {
                 mail.ensure(name, use);
@@ -119,6 +119,6 @@ final class ImportedFolders {
                 refused.put(name, String.valueOf(refusal.getMessage()));
             }
         }
-        return refusal(name);
+        return !refused.containsKey(name);
     }
 }

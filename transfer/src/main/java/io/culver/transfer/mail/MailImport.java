@@ -19,7 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -166,12 +165,13 @@ public final class MailImport {
     }
 
     private boolean isRefused(FoundMessage message, MailboxName mailbox) {
-        Optional<String> refusal = folders.create(mailbox);
-        refusal.ifPresent(reason -> {
-            refused.add(message.where());
-            leaveOut(message.where(), "mailbox " + mailbox + " cannot be created: " + reason);
-        });
-        return refusal.isPresent();
+        if (folders.create(mailbox)) {
+            return false;
+        }
+        String reason = folders.refusal(mailbox).orElseThrow();
+        refused.add(message.where());
+        leaveOut(message.where(), "mailbox " + mailbox + " cannot be created: " + reason);
+        return true;
     }
 
     private boolean mayHave(MailboxName mailbox, DataSize size) {
@@ -195,7 +195,7 @@ public final class MailImport {
     /** Must be called before this import adds a message to the mailbox. */
     private Map<String, Integer> digests(MailboxName mailbox) {
         Map<String, Integer> digests = new HashMap<>();
-        if (folders.create(mailbox).isPresent()) {
+        if (!folders.create(mailbox)) {
             return digests;
         }
         Set<DataSize> sizes = new HashSet<>();
