@@ -1,7 +1,6 @@
 package io.culver.simulation;
 
 import com.google.protobuf.ByteString;
-import io.culver.imap.host.ForwardingLog;
 import io.culver.imap.host.ReplacedPort;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
@@ -9,6 +8,7 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.MailError;
@@ -73,7 +73,7 @@ final class Defects {
 
         @Override
         public AppendOutcome append(AccountId account, Head expected, Commit commit) {
-            AppendOutcome outcome = log.append(account, expected, commit);
+            AppendOutcome outcome = super.append(account, expected, commit);
             return outcome instanceof AppendOutcome.Unknown
                     ? new AppendOutcome.Appended(expected.after(commit))
                     : outcome;
@@ -88,7 +88,7 @@ final class Defects {
 
         @Override
         public AppendOutcome append(AccountId account, Head expected, Commit commit) {
-            AppendOutcome outcome = log.append(account, expected, commit);
+            AppendOutcome outcome = super.append(account, expected, commit);
             if (outcome instanceof AppendOutcome.Unknown) {
                 throw new MailException(MailError.UNAVAILABLE, "Not appended");
             }
@@ -103,7 +103,7 @@ final class Defects {
 
         @Override
         public AppendOutcome append(AccountId account, Head expected, Commit commit) {
-            AppendOutcome outcome = log.append(account, expected, commit);
+            AppendOutcome outcome = super.append(account, expected, commit);
             return outcome instanceof AppendOutcome.Lost
                     ? new AppendOutcome.Appended(expected.after(commit))
                     : outcome;
@@ -117,7 +117,7 @@ final class Defects {
 
         @Override
         public AppendOutcome append(AccountId account, Head expected, Commit commit) {
-            return log.append(account, log.head(account).orElse(expected), commit);
+            return super.append(account, super.head(account).orElse(expected), commit);
         }
     }
 
@@ -136,9 +136,9 @@ final class Defects {
         public boolean install(
                 AccountId account, Optional<Checkpoint> previous, Checkpoint next, ModSeq floor) {
             scheduler.sleep(scheduler.randomTime(Duration.ofSeconds(5)));
-            Head head = log.head(account).orElseThrow();
+            Head head = super.head(account).orElseThrow();
             ModSeq trimmed = head.floor().isAfter(floor) ? head.floor() : floor;
-            return log.install(account, head.checkpoint(), next, trimmed);
+            return super.install(account, head.checkpoint(), next, trimmed);
         }
     }
 
@@ -153,7 +153,7 @@ final class Defects {
 
         @Override
         public Optional<Head> head(AccountId account) {
-            Optional<Head> now = log.head(account);
+            Optional<Head> now = super.head(account);
             Optional<Head> stale = before.put(account, now);
             return stale == null || scheduler.happens(0.5) ? now : stale;
         }

@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.MailError;
@@ -73,7 +74,7 @@ public final class DamagedStore extends ForwardingLog {
 
     @Override
     public List<LogEntry> entries(AccountId account, ModSeq since, int limit) {
-        List<LogEntry> entries = new ArrayList<>(log.entries(account, since, limit));
+        List<LogEntry> entries = new ArrayList<>(super.entries(account, since, limit));
         entries.replaceAll(it ->
                 damagedEntries.contains(it.seq())
                         ? new LogEntry(it.seq(), it.commit(), flipped(it.entry()))
@@ -84,7 +85,7 @@ public final class DamagedStore extends ForwardingLog {
     @Override
     public boolean install(
             AccountId account, Optional<Checkpoint> previous, Checkpoint next, ModSeq floor) {
-        return !isWithoutCheckpoints && log.install(account, previous, next, floor);
+        return !isWithoutCheckpoints && super.install(account, previous, next, floor);
     }
 
     private final class Blobs implements BlobStore {

@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.owner.ForwardingLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.Flag;

@@ -17,6 +17,7 @@ import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;

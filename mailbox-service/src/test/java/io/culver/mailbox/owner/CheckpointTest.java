@@ -19,6 +19,7 @@ import io.culver.mailbox.store.FaultyAccountLog;
 import io.culver.mailbox.store.FaultyAccountLog.Faults;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.SnapshotStore;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.DataSize;

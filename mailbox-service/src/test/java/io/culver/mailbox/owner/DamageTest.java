@@ -16,6 +16,7 @@ import io.culver.mailbox.domain.Story;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;

@@ -11,6 +11,7 @@ import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.SnapshotStore;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.MailError;

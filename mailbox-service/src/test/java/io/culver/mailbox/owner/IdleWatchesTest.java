@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.watch.Notice;
 import io.culver.mailbox.watch.Watch;
 import io.culver.mailbox.watch.Watches;

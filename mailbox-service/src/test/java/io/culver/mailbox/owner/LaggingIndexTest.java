@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import java.util.List;

@@ -10,6 +10,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;

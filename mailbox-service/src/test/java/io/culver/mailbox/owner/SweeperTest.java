@@ -20,6 +20,7 @@ import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.ReplacedPort;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;

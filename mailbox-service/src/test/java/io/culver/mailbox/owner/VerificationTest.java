@@ -15,6 +15,7 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
 import io.culver.model.MailError;

@@ -1,4 +1,4 @@
-package io.culver.imap.host;
+package io.culver.mailbox.store.memory;
 
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
@@ -13,9 +13,9 @@ import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
 
-/** An account log that forwards to another one: tests override what should differ. */
+/** An account log that forwards to another one. Tests of several modules override single calls. */
 public abstract class ForwardingLog implements AccountLog {
-    protected final AccountLog log;
+    private final AccountLog log;
 
     protected ForwardingLog(AccountLog log) {
         this.log = log;
