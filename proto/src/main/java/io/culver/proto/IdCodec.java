@@ -32,9 +32,8 @@ public final class IdCodec {
     }
 
     /**
-     * The account that somebody uses. For one's own, this is its id; else the id of one's own
-     * follows. So methods that know only accounts, in this version or an earlier one, refuse other
-     * users.
+     * 16 octets: the owner's account. 32 octets: the owner's, then the guest's. So methods that
+     * read a plain account id, in this version or an earlier one, refuse guests.
      */
     public static ByteString encode(AccountUse use) {
         return switch (use.actor()) {

@@ -13,14 +13,15 @@ import java.util.Optional;
  * message. RFC 7162 §3.1
  */
 final class ModSeqs implements Invariant {
+    /** A mod-sequence, and the command that showed it. */
     private record Mark(long modSeq, Event event) {}
 
     private record View(String session, MessageKey place) {}
 
-    private final Map<View, Mark> lastOfView = new HashMap<>();
-    private final Map<String, Mark> highest = new HashMap<>();
-    private final IdentityHashMap<Event, Mark> before = new IdentityHashMap<>();
-    private final Map<MessageKey, Mark> floors = new HashMap<>();
+    private final Map<View, Mark> lastSeenBySession = new HashMap<>();
+    private final Map<String, Mark> highestOfUser = new HashMap<>();
+    private final IdentityHashMap<Event, Mark> highestAtBegin = new IdentityHashMap<>();
+    private final Map<MessageKey, Mark> floorOfMessage = new HashMap<>();
     private final FlagVersions versions;
     private final Verdict verdict;
 
@@ -31,9 +32,9 @@ final class ModSeqs implements Invariant {
 
     @Override
     public void begun(Event event, Optional<MailboxIncarnation> selected) {
-        Mark mark = highest.get(event.user());
+        Mark mark = highestOfUser.get(event.user());
         if (mark != null && AssignedUids.of(event).isPresent()) {
-            before.put(event, mark);
+            highestAtBegin.put(event, mark);
         }
     }
 
@@ -44,14 +45,14 @@ final class ModSeqs implements Invariant {
             shown.modSeq().ifPresent(modSeq -> see(shown.place(), modSeq, event));
         }
         event.code("HIGHESTMODSEQ").ifPresent(modSeq -> note(event, Long.parseLong(modSeq)));
-        Mark floor = before.remove(event);
+        Mark floor = highestAtBegin.remove(event);
         if (floor != null) {
             AssignedUids.of(event).stream()
                     .flatMap(accepted -> accepted.places().stream())
-                    .forEach(place -> floors.put(place, floor));
+                    .forEach(place -> floorOfMessage.put(place, floor));
         }
         if (event.verb() == Verb.DELETE) {
-            lastOfView.keySet().removeIf(view -> isIn(event, view.place().mailbox()));
+            lastSeenBySession.keySet().removeIf(view -> isIn(event, view.place().mailbox()));
         }
     }
 
@@ -61,14 +62,15 @@ final class ModSeqs implements Invariant {
     }
 
     private void note(Event event, long modSeq) {
-        Mark mark = highest.get(event.user());
+        Mark mark = highestOfUser.get(event.user());
         if (mark == null || mark.modSeq() < modSeq) {
-            highest.put(event.user(), new Mark(modSeq, event));
+            highestOfUser.put(event.user(), new Mark(modSeq, event));
         }
     }
 
     private void see(MessageKey place, long modSeq, Event event) {
-        Mark last = lastOfView.put(new View(event.session(), place), new Mark(modSeq, event));
+        Mark last =
+                lastSeenBySession.put(new View(event.session(), place), new Mark(modSeq, event));
         if (last != null && last.modSeq() > modSeq) {
             verdict.report("I8", place + " returned to MODSEQ " + modSeq, last.event(), event);
         }
@@ -77,7 +79,7 @@ final class ModSeqs implements Invariant {
 
     @Override
     public void finished() {
-        floors.forEach((place, floor) -> {
+        floorOfMessage.forEach((place, floor) -> {
             var known = versions.of(place);
             if (!known.isEmpty() && known.firstKey() <= floor.modSeq()) {
                 verdict.report(

@@ -42,8 +42,8 @@ final class AccountAccess {
         return owners.owner(IdCodec.accountId(accountId));
     }
 
-    /** The account of a method that asks {@link Permissions} itself. */
-    AccountOwner any(ByteString accountId) {
+    /** The account, whoever calls: the caller must check {@link Permissions} itself. */
+    AccountOwner withoutCheck(ByteString accountId) {
         return owners.owner(IdCodec.accountUse(accountId).account());
     }
 

@@ -73,7 +73,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     public void since(SinceRequest request, StreamObserver<SinceResponse> response) {
         MailboxId mailbox = NumberCodec.mailboxId(request.getMailboxId());
 
-        AccountOwner owner = access.any(request.getAccountId());
+        AccountOwner owner = access.withoutCheck(request.getAccountId());
         ModSeq since = NumberCodec.modSeq(request.getSince());
         ModSeq own = NumberCodec.modSeq(request.getOwn());
         ModSeq atLeast = NumberCodec.modSeq(request.getAtLeast());

@@ -96,7 +96,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
                     case Actor.Owner _ -> identifiers.beginSharing(use.account());
                     case Actor.Guest _ -> () -> new Groups.Sharing(Set.of(), List.of());
                 };
-        AccountState state = access.any(request.getAccountId()).current();
+        AccountState state = access.withoutCheck(request.getAccountId()).current();
         var listed = ListResponse.newBuilder();
         access.permissions(request.getAccountId(), state)
                 .list()
@@ -107,7 +107,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
 
     @Override
     public void open(OpenRequest request, StreamObserver<OpenResponse> response) {
-        AccountOwner owner = access.any(request.getAccountId());
+        AccountOwner owner = access.withoutCheck(request.getAccountId());
         AccountState state = owner.current();
         Permissions permissions = access.permissions(request.getAccountId(), state);
         MailboxState mailbox = permissions.read(NameCodec.mailboxName(request.getName()));
@@ -125,7 +125,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
 
     @Override
     public void status(StatusRequest request, StreamObserver<StatusResponse> response) {
-        AccountOwner owner = access.any(request.getAccountId());
+        AccountOwner owner = access.withoutCheck(request.getAccountId());
         MailboxState mailbox =
                 access.permissions(request.getAccountId(), owner.current())
                         .read(NameCodec.mailboxName(request.getName()));
@@ -245,7 +245,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
     }
 
     private Permissions permissions(ByteString accountId) {
-        return access.permissions(accountId, access.any(accountId).current());
+        return access.permissions(accountId, access.withoutCheck(accountId).current());
     }
 
     @Override
@@ -261,7 +261,7 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
     @Override
     public void setAcl(SetAclRequest request, StreamObserver<SetAclResponse> response) {
         MailboxName mailbox = NameCodec.mailboxName(request.getName());
-        AccountState state = access.any(request.getAccountId()).current();
+        AccountState state = access.withoutCheck(request.getAccountId()).current();
         var _ = // before names are looked up
                 access.permissions(request.getAccountId(), state)
                         .require(mailbox, Right.ADMINISTER);

@@ -5,7 +5,7 @@ import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.model.ModSeq;
 
 /**
- * What a checkpoint leaves in the log below itself, for clients that resynchronize.
+ * Up to which entry a checkpoint trims the log. Later entries stay, for clients that resynchronize.
  *
  * @param floor entries up to this one are trimmed
  * @param keptOctets size of the entries between the floor and the checkpoint

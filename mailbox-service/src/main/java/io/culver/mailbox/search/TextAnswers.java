@@ -71,6 +71,18 @@ public final class TextAnswers {
         return found;
     }
 
+    /**
+     * Asks the index, and scans messages where that is faster than waiting for it.
+     *
+     * <pre>
+     * the index            a scan of what it lacks       result
+     * is up to date        -                             its answer
+     * lags or is down      is impossible or too large    wait for the index
+     * is down              is possible                   scan all candidates
+     * lags                 is shorter than the wait      its answer and the scan
+     * lags                 is longer than the wait       ask again, and wait that long
+     * </pre>
+     */
     private List<TextMatches> matchIndexed(
             AccountId account, List<SearchCriteria> texts, Candidates candidates, ModSeq minSeq) {
         if (!scan.canScan(texts, 0)) {

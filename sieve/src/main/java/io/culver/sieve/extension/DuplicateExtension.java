@@ -47,7 +47,7 @@ public final class DuplicateExtension implements Grammar.Extension {
                 return false;
             }
             String name = handle.map(text -> text.expand(run)).orElse("");
-            String key = Fingerprint.of("duplicate", name, value.get());
+            String key = ShortId.of("duplicate", name, value.get());
             boolean isSeen = run.account().hasSeen(key);
             if (!isSeen || isExtended) {
                 run.remember(new SeenId(key, lifetime));

@@ -48,7 +48,7 @@ public final class VacationExtension implements Grammar.Extension {
         Template reason = in.text("a text");
         // The texts as written, because variables may differ for each message. RFC 5230 §4.2
         String options =
-                Fingerprint.of(
+                ShortId.of(
                         "reply",
                         reason.written(),
                         subject.map(Template::written).orElse(""),
@@ -61,8 +61,7 @@ public final class VacationExtension implements Grammar.Extension {
                 throw run.error(refusal(sender));
             }
             String key =
-                    handle.map(given -> Fingerprint.of("handle", given.expand(run)))
-                            .orElse(options);
+                    handle.map(given -> ShortId.of("handle", given.expand(run))).orElse(options);
             var reply =
                     new Action.Reply(
                             run.delivery().sender(),

@@ -18,7 +18,9 @@ import io.grpc.stub.BlockingClientCall;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads accounts whole at a service, and writes them to one. */
+/**
+ * The calls of {@code account move}, {@code pack} and {@code unpack}, which copy whole accounts.
+ */
 public final class AccountMoves {
     /** A part of an account can have 16 MiB, and its frame some more. */
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
@@ -35,9 +37,9 @@ public final class AccountMoves {
     }
 
     /**
-     * Moves an account to another service. Here it can be used until all messages are there; then
-     * it accepts no more changes. If the move fails, it accepts changes again, unless it may be at
-     * the other service. Can be repeated after every failure.
+     * Moves an account to another service. The source stays in use while the messages are copied,
+     * and is then held: it refuses changes. If the move fails, the source is released, unless the
+     * target may have the account. Can be repeated after every failure.
      *
      * @param onParts receives all that is moved, to show the progress
      */

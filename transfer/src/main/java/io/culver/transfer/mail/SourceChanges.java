@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Applies to imported messages what has since changed at their source: flags and deletions. A
+ * Repeats in an account the flag changes and deletions made at the source since the last import. A
  * message is found by the hash of its content, in the mailbox that it was imported into. Messages
  * that the owner has moved out of that mailbox stay as they are.
  */

@@ -43,11 +43,9 @@ final class Move implements Command.Selected<CopyArguments> {
                 selected.session()
                         .await(out, () -> selected.mailbox().move(uids, request.target()));
         if (!moved.sourceUids().isEmpty()) {
-            out.send(
-                    Status.ok(
-                            new CopyUid(moved),
-                            "Messages moved")); // before the EXPUNGEs: RFC 6851 §4.3
-            selected.view().expunge(moved.sourceUids(), out);
+            // COPYUID comes before the EXPUNGEs. RFC 6851 §4.3
+            out.send(Status.ok(new CopyUid(moved), "Messages moved"));
+            view.expunge(moved.sourceUids(), out);
         }
         return selected.expunged(moved.sourceUids(), "MOVE completed");
     }

@@ -1,4 +1,4 @@
-/** Message metas as they are stored, and parts cut out of them. */
+/** Message metas as they are stored, parts cut out of them, and the sort keys beside them. */
 @NullMarked
 package io.culver.mailbox.codec.meta;
 

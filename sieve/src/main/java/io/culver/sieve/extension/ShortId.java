@@ -5,9 +5,9 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Hashes texts, so that ids made from them are short. */
-final class Fingerprint {
-    private Fingerprint() {}
+/** Makes the ids that {@code duplicate} and {@code vacation} remember, from texts of any length. */
+final class ShortId {
+    private ShortId() {}
 
     /**
      * The SHA-256 of the texts and their lengths, so that {@code "ab", "c"} differs from {@code
