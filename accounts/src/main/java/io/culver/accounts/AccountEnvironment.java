@@ -1,25 +1,23 @@
 package io.culver.accounts;
 
 import io.culver.accounts.session.OpenSessions;
-import io.culver.model.admission.HeldLogins;
+import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.proto.server.Streams;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
-import java.util.List;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
  * What {@link AccountService} needs of the node in which it runs.
  *
- * @param otherNodes the login attempts that each other node holds back
+ * @param otherNodes count wrong passwords, too
  * @param threads a virtual thread for each task
  * @param random for ids, salts and keys; must be cryptographically secure
  */
 public record AccountEnvironment(
         OpenSessions sessions,
-        Supplier<List<HeldLogins.Register>> otherNodes,
+        ThrottlePeers otherNodes,
         Executor threads,
         Streams streams,
         Clock clock,

@@ -27,9 +27,8 @@ import io.culver.accounts.session.Grants;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountStore;
-import io.culver.model.admission.GuessMemory;
+import io.culver.accounts.throttle.Throttle;
 import io.grpc.BindableService;
-import io.micrometer.core.instrument.Gauge;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -59,6 +58,7 @@ public final class AccountService implements AutoCloseable {
     private final Passwords passwords;
     private final Accounts accounts;
     private final Grants grants;
+    private final Throttle throttle;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
     private final List<BindableService> forNodes;
@@ -90,7 +90,7 @@ public final class AccountService implements AutoCloseable {
                 FurtherCredentials.in(
                         store.credentials(), node.threads(), revoked::revoked, clock, random);
         ScramLogins scram = scram(config.scram(), node, further.stored());
-        GuessMemory guesses = guesses(node);
+        throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         var authenticator =
                 new Authenticator(
                         store.directory(),
@@ -99,18 +99,18 @@ public final class AccountService implements AutoCloseable {
                         scram,
                         identities,
                         accounts,
-                        guesses::position);
+                        throttle.users()::position);
         logins = history(config, node);
         forNodes =
                 List.of(
-                        new AdmissionGrpcService(guesses),
+                        new AdmissionGrpcService(throttle),
                         directory(node, forms, identities, authenticator));
         forOperators =
                 List.of(
                         new SessionAdministrationGrpcService(
                                 accounts, node.sessions(), revoked, node.streams()),
                         new LoginAdministrationGrpcService(accounts, further, logins),
-                        new LimitAdministrationGrpcService(guesses, node.otherNodes()),
+                        new LimitAdministrationGrpcService(throttle, node.otherNodes()),
                         new GroupAdministrationGrpcService(new Groups(store)));
     }
 
@@ -130,6 +130,7 @@ public final class AccountService implements AutoCloseable {
             IdentitySources identities,
             Authenticator authenticator) {
         return new DirectoryGrpcService(
+                throttle,
                 authenticator,
                 passwords,
                 logins,
@@ -185,13 +186,6 @@ public final class AccountService implements AutoCloseable {
                         node.random());
         accounts.onNewPassword(scram::learn);
         return scram;
-    }
-
-    private static GuessMemory guesses(AccountEnvironment node) {
-        var guesses = new GuessMemory(node.clock(), node.random());
-        Gauge.builder("culver_held_logins", guesses, it -> it.held().size())
-                .register(node.meters());
-        return guesses;
     }
 
     /** The store as all others must use it: it knows the forms of a name, and seals credentials. */

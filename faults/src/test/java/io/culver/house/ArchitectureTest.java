@@ -177,7 +177,7 @@ class ArchitectureTest {
     void theMailSideSeesFewClassesOfAccounts() {
         String seen =
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
-                        + "|Grants|Grant|OpenSessions|RevokedLogins"
+                        + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
                         + "|SharingRecords)";
         check(

@@ -1,8 +1,8 @@
 package io.culver.imap;
 
 import io.culver.imap.admission.AdmissionControl;
+import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.base.ManageSieveLogin;
-import io.culver.imap.grpc.GrpcGuessCounts;
 import io.culver.imap.grpc.GrpcMailStore;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.netty.Certificates;
@@ -61,14 +61,11 @@ public final class ImapFrontend implements AutoCloseable {
                         Backoff::park,
                         random,
                         meters.counter("imap_call_retries_total")::increment);
-        store = new GrpcMailStore(services, opIds, backoff, timer, meters);
+        store =
+                new GrpcMailStore(
+                        services, opIds, backoff, timer, new OwnThrottle(clock, random), meters);
         var hits = new LimitHits(meters);
-        var admission =
-                new AdmissionControl(
-                        config.admission(),
-                        new GrpcGuessCounts(services, clock, random, meters),
-                        clock,
-                        hits);
+        var admission = new AdmissionControl(config.admission(), clock, hits);
         var grammar = Grammar.of(Extensions.all(config, store, admission, hits, clock, meters));
         var sessions =
                 new SessionContext(

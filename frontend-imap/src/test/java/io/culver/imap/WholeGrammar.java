@@ -9,18 +9,16 @@ import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.Grammar;
-import io.culver.imap.store.Account;
+import io.culver.imap.store.LoginResult;
 import io.culver.imap.store.MailStore;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.admission.GuessMemory;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -54,11 +52,7 @@ public final class WholeGrammar {
                 Extensions.all(
                         CONFIG,
                         new Strangers(),
-                        new AdmissionControl(
-                                CONFIG.admission(),
-                                new GuessMemory(Clock.systemUTC(), new SecureRandom()),
-                                Clock.systemUTC(),
-                                hits),
+                        new AdmissionControl(CONFIG.admission(), Clock.systemUTC(), hits),
                         hits,
                         Clock.systemUTC(),
                         meters));
@@ -66,7 +60,7 @@ public final class WholeGrammar {
 
     private static final class Strangers implements MailStore {
         @Override
-        public Account logIn(LoginRequest login) {
+        public LoginResult logIn(LoginRequest login) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "Nobody is known");
         }
 

@@ -2,6 +2,7 @@ package io.culver.simulation;
 
 import io.culver.imap.admission.AdmissionConfig;
 import io.culver.imap.admission.AdmissionControl;
+import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.base.Imap4Rev1;
 import io.culver.imap.base.Imap4Rev2;
 import io.culver.imap.base.fetch.FetchItems;
@@ -27,7 +28,6 @@ import io.culver.imap.protocol.LoginConfig;
 import io.culver.imap.session.CommandTimer;
 import io.culver.imap.session.SessionContext;
 import io.culver.model.OpId;
-import io.culver.model.admission.GuessMemory;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.routing.Nodes;
 import io.culver.simulation.time.Scheduler;
@@ -63,13 +63,15 @@ public final class FrontEnd {
         var meters = new SimpleMeterRegistry();
         var hits = new LimitHits(meters);
         var backoff = new Backoff(scheduler::sleep, scheduler.random(), () -> {});
-        var store = new GrpcMailStore(services, this::newOp, backoff, process.threads(), meters);
-        var admission =
-                new AdmissionControl(
-                        AdmissionConfig.STANDARD,
-                        new GuessMemory(scheduler.clock(), scheduler.random()),
-                        scheduler.clock(),
-                        hits);
+        var store =
+                new GrpcMailStore(
+                        services,
+                        this::newOp,
+                        backoff,
+                        process.threads(),
+                        new OwnThrottle(scheduler.clock(), scheduler.random()),
+                        meters);
+        var admission = new AdmissionControl(AdmissionConfig.STANDARD, scheduler.clock(), hits);
         Grammar grammar =
                 Grammar.of(
                         List.of(

@@ -163,7 +163,7 @@ public final class MailboxService implements AutoCloseable {
                         store.accountLog(), owners, indexCopies::forget, threads.calls()),
                 new AccountEnvironment(
                         watches.sessions(),
-                        node.peers()::heldLogins,
+                        node.peers().throttles(),
                         threads.calls(),
                         new Streaming(threads.calls()),
                         node.clock(),

@@ -2,18 +2,16 @@ package io.culver.proto;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
-import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
-import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.BeginScramRequest;
 import io.culver.proto.mailbox.v1.BeginScramResponse;
-import io.culver.proto.mailbox.v1.ScramProof;
+import io.culver.proto.mailbox.v1.LogInRequest;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
@@ -21,64 +19,45 @@ import java.util.Optional;
 
 /** Logins. */
 public final class LoginCodec {
-    private static final LoginClient UNKNOWN =
-            new LoginClient(InetAddress.getLoopbackAddress(), "", "", "");
-
     private LoginCodec() {}
 
-    public static AuthenticateRequest encode(LoginRequest login) {
+    public static LogInRequest encode(LoginRequest login) {
+        Credential credential = login.credential();
         var message =
-                AuthenticateRequest.newBuilder()
-                        .setActingFor(login.actingFor().map(LoginName::value).orElse(""))
+                LogInRequest.newBuilder()
+                        .setMethod(credential.method())
+                        .setLogin(encode(credential.user()))
+                        .setActingFor(encode(login.actingFor()))
                         .setClient(encode(login.client()));
-        switch (login.credential()) {
-            case Credential.Password(LoginName user, Secret secret) ->
-                    message.setLogin(user.value())
-                            .setPassword(ByteString.copyFrom(secret.reveal()));
-            case Credential.Token(Secret token) ->
-                    message.setToken(ByteString.copyFrom(token.reveal()));
-            case Credential.ScramProof(LoginName user, String nonce, String signed, Octets proof) ->
-                    message.setLogin(user.value())
-                            .setScram(
-                                    ScramProof.newBuilder()
-                                            .setNonce(nonce)
-                                            .setMessage(signed)
-                                            .setProof(OctetsCodec.encode(proof)));
-            case Credential.Certificate(List<Octets> chain) ->
-                    chain.forEach(it -> message.addCertificates(OctetsCodec.encode(it)));
-        }
+        credential.parts().forEach(part -> message.addParts(ByteString.copyFrom(part.reveal())));
+        login.attempt()
+                .ifPresent(it ->
+                        message.setAttempt(ThrottleCodec.encode(it))
+                                .setLimits(ThrottleCodec.encode(it.limits())));
         return message.build();
     }
 
-    /** Front ends of earlier versions do not describe the client. */
-    public static LoginRequest decode(AuthenticateRequest message) {
-        return new LoginRequest(
-                credential(message),
-                optionalName(message.getActingFor()),
-                message.hasClient() ? decode(message.getClient()) : UNKNOWN);
+    public static LoginRequest decode(LogInRequest message) {
+        Optional<LoginName> user = optionalName(message.getLogin());
+        List<Secret> parts =
+                message.getPartsList().stream().map(it -> Secret.of(it.toByteArray())).toList();
+        var login =
+                new LoginRequest(
+                        Malformed.unless(
+                                () -> new Credential(message.getMethod(), user, parts),
+                                "name of the login method"),
+                        optionalName(message.getActingFor()),
+                        decode(message.getClient()));
+        return message.hasAttempt()
+                ? login.throttledAs(ThrottleCodec.decode(message.getAttempt(), message.getLimits()))
+                : login;
     }
 
-    private static Credential credential(AuthenticateRequest message) {
-        if (message.getCertificatesCount() > 0) {
-            return new Credential.Certificate(
-                    message.getCertificatesList().stream().map(OctetsCodec::decode).toList());
-        }
-        if (message.hasScram()) {
-            ScramProof scram = message.getScram();
-            return new Credential.ScramProof(
-                    NameCodec.loginName(message.getLogin()),
-                    scram.getNonce(),
-                    scram.getMessage(),
-                    OctetsCodec.decode(scram.getProof()));
-        }
-        return message.getToken().isEmpty()
-                ? new Credential.Password(
-                        NameCodec.loginName(message.getLogin()),
-                        Secret.of(message.getPassword().toByteArray()))
-                : new Credential.Token(Secret.of(message.getToken().toByteArray()));
+    static String encode(Optional<LoginName> name) {
+        return name.map(LoginName::value).orElse("");
     }
 
-    private static Optional<LoginName> optionalName(String name) {
+    static Optional<LoginName> optionalName(String name) {
         return name.isEmpty() ? Optional.empty() : Optional.of(NameCodec.loginName(name));
     }
 
@@ -120,15 +99,13 @@ public final class LoginCodec {
     /**
      * Decodes who has logged in.
      *
-     * @param request names the user if the response does not, as from nodes of earlier versions
+     * @param login the name in the request: nodes of commit 2f6b57b return none
      */
-    public static Identity decode(AuthenticateResponse message, AuthenticateRequest request) {
+    public static Identity decode(AuthenticateResponse message, String login) {
         return new Identity(
                         IdCodec.accountId(message.getAccountId()),
                         NameCodec.loginName(
-                                message.getUser().isEmpty()
-                                        ? request.getLogin()
-                                        : message.getUser()),
+                                message.getUser().isEmpty() ? login : message.getUser()),
                         message.getCredential().isEmpty()
                                 ? Identity.PASSWORD
                                 : message.getCredential())

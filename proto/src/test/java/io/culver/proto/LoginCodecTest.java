@@ -1,16 +1,21 @@
 package io.culver.proto;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
+import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import java.net.InetAddress;
@@ -30,12 +35,11 @@ class LoginCodecTest {
 
     private static Stream<Credential> credentials() {
         return Stream.of(
-                new Credential.Password(ADA, Secret.of("secret")),
-                new Credential.Token(Secret.of("e30.e30.e30")),
-                new Credential.Certificate(
+                Credential.password(ADA, Secret.of("secret")),
+                Credential.token(Secret.of("e30.e30.e30")),
+                Credential.certificate(
                         List.of(Octets.copyOf(new byte[] {3}), Octets.copyOf(new byte[] {4}))),
-                new Credential.ScramProof(
-                        ADA, "nonce", "n=ada,r=", Octets.copyOf(new byte[] {1, 2})));
+                Credential.scram(ADA, "nonce", "n=ada,r=", Octets.copyOf(new byte[] {1, 2})));
     }
 
     @ParameterizedTest
@@ -46,18 +50,44 @@ class LoginCodecTest {
 
         var other = new LoginRequest(credential, Optional.of(new LoginName("grace")), CLIENT);
         assertEquals(other, LoginCodec.decode(LoginCodec.encode(other)));
+        assertEquals(own, AuthenticateCodec.decode(AuthenticateCodec.encode(own)));
+        assertEquals(other, AuthenticateCodec.decode(AuthenticateCodec.encode(other)));
+
+        var throttled =
+                own.throttledAs(
+                        LoginAttempt.of(
+                                "ada",
+                                CLIENT.address(),
+                                Secret.of("secret"),
+                                ThrottleLimits.STANDARD));
+        assertEquals(throttled, LoginCodec.decode(LoginCodec.encode(throttled)));
+    }
+
+    @Test
+    void carriesAnyMethodButNotToEarlierVersions() {
+        var credential =
+                new Credential("ticket", Optional.empty(), List.of(Secret.of("a"), Secret.of("")));
+        var login = new LoginRequest(credential, Optional.empty(), CLIENT);
+        assertEquals(login, LoginCodec.decode(LoginCodec.encode(login)));
+
+        var refusal = assertThrows(MailException.class, () -> AuthenticateCodec.encode(login));
+        assertEquals(MailError.AUTHENTICATION_FAILED, refusal.error());
+        assertEquals("Tickets are not accepted", refusal.getMessage());
+
+        var nameless = LoginCodec.encode(login).toBuilder().clearMethod().build();
+        assertEquals(
+                MailError.INVALID,
+                assertThrows(MailException.class, () -> LoginCodec.decode(nameless)).error());
     }
 
     @Test
     void takesTheNameOfTheRequestFromEarlierVersions() {
         var account = new AccountId(new UUID(1, 2));
-        var request = AuthenticateRequest.newBuilder().setLogin("ada").build();
         var response =
                 AuthenticateResponse.newBuilder().setAccountId(IdCodec.encode(account)).build();
 
         assertEquals(
-                new Identity(account, ADA, Identity.PASSWORD),
-                LoginCodec.decode(response, request));
+                new Identity(account, ADA, Identity.PASSWORD), LoginCodec.decode(response, "ada"));
     }
 
     @Test
@@ -69,7 +99,7 @@ class LoginCodecTest {
                         .build();
 
         assertEquals(
-                new Credential.Password(ADA, Secret.of("secret")),
-                LoginCodec.decode(request).credential());
+                Credential.password(ADA, Secret.of("secret")),
+                AuthenticateCodec.decode(request).credential());
     }
 }

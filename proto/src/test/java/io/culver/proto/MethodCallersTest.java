@@ -3,6 +3,7 @@ package io.culver.proto;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
+import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
@@ -31,6 +32,8 @@ class MethodCallersTest {
 
     @Test
     void opensOnlyWhatARoleNeeds() {
+        assertCallers(DirectoryGrpc.getLogInMethod(), ProcessRole.FRONTEND_IMAP);
+        assertCallers(AdmissionGrpc.getJudgeAddressMethod(), ProcessRole.MAILBOX);
         assertCallers(DirectoryGrpc.getAuthenticateMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(MessagesGrpc.getReadMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.SEARCH);
         assertCallers(MessagesGrpc.getAppendMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.LMTP);

@@ -1,7 +1,7 @@
 package io.culver.accounts.grpc;
 
-import io.culver.model.admission.GuessMemory;
-import io.culver.proto.GuessCodec;
+import io.culver.accounts.throttle.Throttle;
+import io.culver.proto.ThrottleCodec;
 import io.culver.proto.mailbox.v1.AddStrangerRequest;
 import io.culver.proto.mailbox.v1.AddStrangerResponse;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
@@ -18,54 +18,72 @@ import io.culver.proto.mailbox.v1.ReleaseResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 
-/** The gRPC service {@code culver.mailbox.v1.Admission}. */
+/**
+ * The gRPC service {@code culver.mailbox.v1.Admission}: the counts of this node, for other nodes
+ * and for front ends that work with processes of commit 6afb5745.
+ */
 public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase {
-    private final GuessMemory guesses;
+    private final Throttle throttle;
 
-    public AdmissionGrpcService(GuessMemory guesses) {
-        this.guesses = guesses;
+    public AdmissionGrpcService(Throttle throttle) {
+        this.throttle = throttle;
     }
 
     @Override
     public void beginAttempt(
             BeginAttemptRequest request, StreamObserver<BeginAttemptResponse> response) {
-        var verdict =
-                guesses.begin(
-                        GuessCodec.decode(request.getGuess()),
-                        GuessCodec.decode(request.getLimits()));
+        var delay =
+                throttle.users()
+                        .begin(ThrottleCodec.decode(request.getGuess(), request.getLimits()));
         Unary.answer(
                 response,
-                BeginAttemptResponse.newBuilder().setVerdict(GuessCodec.encode(verdict)).build());
+                BeginAttemptResponse.newBuilder().setVerdict(ThrottleCodec.encode(delay)).build());
     }
 
     @Override
     public void endAttempt(EndAttemptRequest request, StreamObserver<EndAttemptResponse> response) {
-        boolean isStranger =
-                guesses.end(
-                        GuessCodec.decode(request.getGuess()),
-                        GuessCodec.decode(request.getOutcome()),
-                        GuessCodec.decode(request.getLimits()));
-        Unary.answer(response, EndAttemptResponse.newBuilder().setStranger(isStranger).build());
+        boolean countsForAddress =
+                throttle.users()
+                        .end(
+                                ThrottleCodec.decode(request.getGuess(), request.getLimits()),
+                                ThrottleCodec.decode(request.getOutcome()));
+        Unary.answer(
+                response, EndAttemptResponse.newBuilder().setStranger(countsForAddress).build());
     }
 
     @Override
     public void judgeStranger(
             JudgeStrangerRequest request, StreamObserver<JudgeStrangerResponse> response) {
-        var verdict =
-                guesses.judgeStranger(
-                        GuessCodec.address(request.getAddress()),
-                        GuessCodec.decode(request.getLimits()));
+        var delay =
+                throttle.addresses()
+                        .delay(
+                                ThrottleCodec.address(request.getAddress()),
+                                ThrottleCodec.decode(request.getLimits()));
         Unary.answer(
                 response,
-                JudgeStrangerResponse.newBuilder().setVerdict(GuessCodec.encode(verdict)).build());
+                JudgeStrangerResponse.newBuilder().setVerdict(ThrottleCodec.encode(delay)).build());
     }
 
     @Override
     public void addStranger(
             AddStrangerRequest request, StreamObserver<AddStrangerResponse> response) {
-        guesses.addStranger(
-                GuessCodec.address(request.getAddress()), GuessCodec.decode(request.getLimits()));
+        throttle.addresses()
+                .add(
+                        ThrottleCodec.address(request.getAddress()),
+                        ThrottleCodec.decode(request.getLimits()));
         Unary.answer(response, AddStrangerResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void judgeAddress(
+            JudgeStrangerRequest request, StreamObserver<JudgeStrangerResponse> response) {
+        judgeStranger(request, response);
+    }
+
+    @Override
+    public void addToAddress(
+            AddStrangerRequest request, StreamObserver<AddStrangerResponse> response) {
+        addStranger(request, response);
     }
 
     @Override
@@ -73,13 +91,13 @@ public final class AdmissionGrpcService extends AdmissionGrpc.AdmissionImplBase 
         Unary.answer(
                 response,
                 ListHeldResponse.newBuilder()
-                        .addAllHeld(guesses.held().stream().map(GuessCodec::encode).toList())
+                        .addAllHeld(throttle.list().stream().map(ThrottleCodec::encode).toList())
                         .build());
     }
 
     @Override
     public void release(ReleaseRequest request, StreamObserver<ReleaseResponse> response) {
-        boolean isReleased = guesses.release(GuessCodec.name(request.getName()));
+        boolean isReleased = throttle.release(ThrottleCodec.name(request.getName()));
         Unary.answer(response, ReleaseResponse.newBuilder().setReleased(isReleased).build());
     }
 }

@@ -10,14 +10,21 @@ import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
+import io.culver.accounts.throttle.Throttle;
+import io.culver.accounts.throttle.ThrottlePeers.EarlierNodeException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.LoginRequest;
+import io.culver.proto.AuthenticateCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.LoginCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.OctetsCodec;
+import io.culver.proto.ThrottleCodec;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.mailbox.v1.AccountIdsRequest;
 import io.culver.proto.mailbox.v1.AccountIdsResponse;
@@ -29,6 +36,8 @@ import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.Grant;
+import io.culver.proto.mailbox.v1.LogInRequest;
+import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.RenewResponse;
 import io.culver.proto.server.CallingFrontEnd;
@@ -46,6 +55,7 @@ import java.util.function.Consumer;
 
 /** The gRPC service {@code culver.mailbox.v1.Directory}. */
 public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase {
+    private final Throttle throttle;
     private final Authenticator authenticator;
     private final Passwords passwords;
     private final LoginHistory logins;
@@ -56,6 +66,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     private final Streams streaming;
 
     public DirectoryGrpcService(
+            Throttle throttle,
             Authenticator authenticator,
             Passwords passwords,
             LoginHistory logins,
@@ -64,6 +75,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             Accounts accounts,
             Recipients recipients,
             Streams streaming) {
+        this.throttle = throttle;
         this.authenticator = authenticator;
         this.passwords = passwords;
         this.logins = logins;
@@ -75,14 +87,40 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     }
 
     @Override
+    public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
+        Unary.answer(response, logIn(LoginCodec.decode(request), request.getWaited()).build());
+    }
+
+    private LogInResponse.Builder logIn(LoginRequest login, boolean hasWaited) {
+        var response = LogInResponse.newBuilder();
+        if (login.attempt().isEmpty()) {
+            return response.setAccepted(check(login));
+        }
+        LoginAttempt attempt = login.attempt().get();
+        try {
+            LoginDelay delay = hasWaited ? LoginDelay.NONE : throttle.begin(attempt);
+            if (!delay.isNone()) {
+                return response.setDelay(ThrottleCodec.encode(delay));
+            }
+        } catch (EarlierNodeException _) {
+            return response.setUseAdmission(true);
+        }
+        return response.setAccepted(
+                attempt.check(() -> check(login), outcome -> throttle.end(attempt, outcome)));
+    }
+
+    @Override
     public void authenticate(
             AuthenticateRequest request, StreamObserver<AuthenticateResponse> response) {
+        Unary.answer(response, check(AuthenticateCodec.decode(request)));
+    }
+
+    /** Checks the credential, and issues a grant. */
+    private AuthenticateResponse check(LoginRequest login) {
         Instant began = clock.instant(); // a change of the password after this ends the session
         List<Octets> verified = new ArrayList<>(1);
         Identity identity =
-                logins.record(
-                        LoginCodec.decode(request),
-                        it -> authenticator.authenticate(it, verified::add));
+                logins.record(login, it -> authenticator.authenticate(it, verified::add));
         String session = LogFacts.current().values().getOrDefault(LogFacts.SESSION, "");
         Octets token =
                 grants.issue(
@@ -92,7 +130,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                         session,
                         CallingFrontEnd.current().certified());
         Grant grant = encode(token, Grants.VALIDITY, verified.stream().findFirst());
-        Unary.answer(response, LoginCodec.encode(identity).toBuilder().setGrant(grant).build());
+        return LoginCodec.encode(identity).toBuilder().setGrant(grant).build();
     }
 
     @Override

@@ -16,7 +16,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
@@ -141,11 +140,7 @@ public final class LoginHistory {
 
     /** Clients write a name beside a token or certificate only if they want to. */
     private static Optional<LoginName> claimed(LoginRequest request) {
-        return switch (request.credential()) {
-            case Credential.Password(LoginName user, _) -> Optional.of(user);
-            case Credential.ScramProof proof -> Optional.of(proof.user());
-            case Credential.Token _, Credential.Certificate _ -> request.actingFor();
-        };
+        return request.credential().user().or(request::actingFor);
     }
 
     /** Bounds the name of the program, as clients choose it. */

@@ -93,14 +93,17 @@ public final class Authenticator {
      *     repeated without a hash
      */
     public Identity authenticate(LoginRequest request, Consumer<Octets> verified) {
+        Credential credential = request.credential();
         Identity identity =
-                switch (request.credential()) {
-                    case Credential.Password(LoginName user, Secret secret) ->
-                            authenticate(user, secret, request.client().address(), verified);
-                    case Credential.ScramProof proof -> scram.end(proof);
-                    case Credential.Token(Secret token) -> external.byToken(token);
-                    case Credential.Certificate(List<Octets> chain) ->
-                            external.byCertificate(chain);
+                switch (credential.method()) {
+                    case Credential.PASSWORD ->
+                            authenticate(
+                                    credential.requireUser(),
+                                    credential.part(0),
+                                    request.client().address(),
+                                    verified);
+                    case Credential.SCRAM -> scram.end(credential);
+                    default -> external.byMethod(credential);
                 };
         return request.actingFor()
                 .map(other -> actFor(other, identity, request.client()))

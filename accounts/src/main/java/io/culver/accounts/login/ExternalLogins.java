@@ -3,15 +3,15 @@ package io.culver.accounts.login;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
-import java.util.List;
 import java.util.Optional;
 
 /** Logins of users whom another system authenticates, and their accounts. */
@@ -26,10 +26,14 @@ final class ExternalLogins {
         this.accounts = accounts;
     }
 
-    /** Returns whose access token this is. Fails as {@link IdentitySources.Tokens}. */
-    Identity byToken(Secret token) {
-        ExternalUser user = sources.tokens().verify(token);
-        return Authenticator.identity(entry(user), Identity.TOKEN, user.expires());
+    /** Returns whose credential this is. Fails as {@link LoginMethod}. */
+    Identity byMethod(Credential credential) {
+        LoginMethod method = sources.methods().get(credential.method());
+        if (method == null) {
+            throw credential.refusal();
+        }
+        ExternalUser user = method.verify(credential);
+        return Authenticator.identity(entry(user), credential.method(), user.expires());
     }
 
     /**
@@ -47,12 +51,6 @@ final class ExternalLogins {
                     }
                     return Authenticator.identity(entry, Identity.PASSWORD);
                 });
-    }
-
-    /** Returns whose certificate this is. Fails as {@link IdentitySources.Certificates}. */
-    Identity byCertificate(List<Octets> chain) {
-        DirectoryEntry entry = entry(sources.certificates().verify(chain));
-        return Authenticator.identity(entry, Identity.CERTIFICATE);
     }
 
     private DirectoryEntry entry(ExternalUser user) {

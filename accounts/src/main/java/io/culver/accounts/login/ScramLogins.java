@@ -145,13 +145,16 @@ public final class ScramLogins {
     }
 
     /** Returns who logs in. Fails with {@code AUTHENTICATION_FAILED}. */
-    Identity end(Credential.ScramProof proof) {
+    Identity end(Credential credential) {
         checkEnabled();
-        Optional<DirectoryEntry> entry = directory.find(proof.user());
+        String nonce = credential.text(0);
+        String message = credential.text(1);
+        Octets proof = Octets.wrap(credential.part(2).reveal());
+        Optional<DirectoryEntry> entry = directory.find(credential.requireUser());
         List<ExtraCredential> own = credentials(entry);
         Optional<ScramKeys> keys = current(entry, own);
         ScramKeys checked = keys.orElseGet(this::nobodys);
-        boolean isValid = ScramSha256.isValid(proof.proof(), proof.message(), checked);
+        boolean isValid = ScramSha256.isValid(proof, message, checked);
         if (entry.isEmpty()) {
             throw refusal("Unknown user");
         }
@@ -159,7 +162,7 @@ public final class ScramLogins {
             throw refusal("SCRAM needs a login with the password first");
         }
         // The client's message repeats the nonce before the salt. RFC 5802 §7
-        if (!nonces().isValid(proof.nonce()) || !proof.message().contains(proof.nonce() + ",s=")) {
+        if (!nonces().isValid(nonce) || !message.contains(nonce + ",s=")) {
             throw refusal("The SCRAM nonce is not valid");
         }
         if (!isValid) {
@@ -169,7 +172,7 @@ public final class ScramLogins {
             throw refusal("The password needs a second factor");
         }
         return Authenticator.identity(entry.get(), Identity.PASSWORD)
-                .withServerProof(ScramSha256.serverProof(proof.message(), checked));
+                .withServerProof(ScramSha256.serverProof(message, checked));
     }
 
     /**

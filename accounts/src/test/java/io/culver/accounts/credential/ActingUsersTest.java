@@ -37,7 +37,7 @@ class ActingUsersTest {
     }
 
     private Identity actFor(LoginName other) {
-        return rig.logIn(new Credential.Password(MIGRATION, PASSWORD), Optional.of(other));
+        return rig.logIn(Credential.password(MIGRATION, PASSWORD), Optional.of(other));
     }
 
     private void assertRefused(String reason, LoginName other) {
@@ -76,7 +76,7 @@ class ActingUsersTest {
     void sessionsForOthersBelongToTheActingUserToo() {
         actingUsers.add(migration);
         Identity acting = actFor(ADA);
-        Identity own = rig.logIn(new Credential.Password(ADA, PASSWORD));
+        Identity own = rig.logIn(Credential.password(ADA, PASSWORD));
 
         assertEquals(Optional.of(migration), acting.actingAccount());
         for (SessionFilter filter :

@@ -24,6 +24,7 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -63,8 +64,7 @@ class FurtherCredentialsTest {
     }
 
     private Identity logIn(String password, InetAddress address) {
-        return rig.logIn(
-                new Credential.Password(ADA, Secret.of(password)), Optional.empty(), address);
+        return rig.logIn(Credential.password(ADA, Secret.of(password)), Optional.empty(), address);
     }
 
     private void assertRefused(String reason, String password, InetAddress address) {
@@ -222,10 +222,11 @@ class FurtherCredentialsTest {
         var bob = new LoginName("bob@example.org");
         var sources =
                 new IdentitySources(
-                        IdentitySources.NONE.tokens(),
-                        (_, _) -> Optional.of(new ExternalUser(bob, true)));
+                        Map.of(),
+                        (_, _) -> Optional.of(new ExternalUser(bob, true)),
+                        Optional.empty());
         try (var other = new DirectoryRig(sources)) {
-            var shortName = new Credential.Password(new LoginName("bob"), Secret.of("secret"));
+            var shortName = Credential.password(new LoginName("bob"), Secret.of("secret"));
             AccountId account = other.logIn(shortName).account();
             other.further.secondFactors().require(account);
             assertThrows(MailException.class, () -> other.logIn(shortName));

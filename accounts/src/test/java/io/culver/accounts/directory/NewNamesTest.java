@@ -103,6 +103,6 @@ class NewNamesTest {
         assertFalse(accounts.add(imported(name)));
         accounts.deletion().delete(name);
         accounts.deletion().undelete(name);
-        assertEquals(ada, rig.logIn(new Credential.Password(name, PASSWORD)).account());
+        assertEquals(ada, rig.logIn(Credential.password(name, PASSWORD)).account());
     }
 }

@@ -45,10 +45,7 @@ class RecipientsTest {
                     rig.accounts,
                     DirectoryRig.FORMS,
                     new IdentitySources(
-                            IdentitySources.NONE.tokens(),
-                            IdentitySources.NONE.passwords(),
-                            IdentitySources.NONE.certificates(),
-                            Optional.of(this::search)),
+                            Map.of(), IdentitySources.NONE.passwords(), Optional.of(this::search)),
                     rig.clock);
 
     private Optional<LoginName> search(LoginName address) {

@@ -67,7 +67,7 @@ class LoginHistoryTest {
     }
 
     private static LoginRequest request(LoginName user, LoginClient client) {
-        var password = new Credential.Password(user, Secret.of("secret"));
+        var password = Credential.password(user, Secret.of("secret"));
         return new LoginRequest(password, Optional.empty(), client);
     }
 

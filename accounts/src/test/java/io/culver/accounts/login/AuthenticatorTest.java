@@ -40,7 +40,7 @@ class AuthenticatorTest {
     }
 
     private Identity logIn(LoginName user, Secret password, Optional<LoginName> actingFor) {
-        return rig.logIn(new Credential.Password(user, password), actingFor);
+        return rig.logIn(Credential.password(user, password), actingFor);
     }
 
     @AfterEach

@@ -1,12 +1,12 @@
 package io.culver.accounts.login;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.accounts.directory.DirectoryRig;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.LoginMethod;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
@@ -17,6 +17,7 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -32,19 +33,20 @@ class ExternalLoginsTest {
     private static final Secret OTHER = Secret.of("other password");
 
     /** Accepts the name of any user as their token. */
-    private final IdentitySources.Tokens tokens =
-            token -> new ExternalUser(new LoginName(new String(token.reveal(), US_ASCII)), false);
+    private final LoginMethod tokens =
+            token -> new ExternalUser(new LoginName(token.text(0)), false);
 
     private final DirectoryRig rig = rig(false);
 
     private DirectoryRig rig(boolean addsAccounts) {
         return new DirectoryRig(
                 new IdentitySources(
-                        tokens,
+                        Map.of(Credential.TOKEN, tokens),
                         (name, password) ->
                                 password.equals(OTHER)
                                         ? Optional.of(new ExternalUser(name, addsAccounts))
-                                        : Optional.empty()));
+                                        : Optional.empty(),
+                        Optional.empty()));
     }
 
     @AfterEach
@@ -64,12 +66,12 @@ class ExternalLoginsTest {
 
         assertEquals(
                 new Identity(ada, ADA, Identity.PASSWORD),
-                rig.logIn(new Credential.Password(ADA, OWN)));
-        assertRefused("Wrong password", new Credential.Password(ADA, OTHER));
+                rig.logIn(Credential.password(ADA, OWN)));
+        assertRefused("Wrong password", Credential.password(ADA, OTHER));
 
         rig.accounts.setPassword(ADA, new NewAccount.Credential.Hash("*"));
-        assertRefused("Wrong password", new Credential.Password(ADA, OWN));
-        assertEquals(ada, rig.logIn(new Credential.Password(ADA, OTHER)).account());
+        assertRefused("Wrong password", Credential.password(ADA, OWN));
+        assertEquals(ada, rig.logIn(Credential.password(ADA, OTHER)).account());
     }
 
     @Test
@@ -78,23 +80,26 @@ class ExternalLoginsTest {
 
         assertEquals(
                 new Identity(grace, GRACE, Identity.PASSWORD),
-                rig.logIn(new Credential.Password(GRACE, OTHER)));
-        assertRefused("Wrong password", new Credential.Password(GRACE, OWN));
-        assertRefused("Unknown user", new Credential.Password(ADA, OWN));
-        assertRefused("The user has no account", new Credential.Password(ADA, OTHER));
+                rig.logIn(Credential.password(GRACE, OTHER)));
+        assertRefused("Wrong password", Credential.password(GRACE, OWN));
+        assertRefused("Unknown user", Credential.password(ADA, OWN));
+        assertRefused("The user has no account", Credential.password(ADA, OTHER));
     }
 
     /** Users lose the rights of groups that they have left, whoever added them. */
     @Test
     void takesTheGroupsOfUsersFromTheSource() {
         var named = new AtomicReference<>(Optional.of(Set.of(STAFF, new GroupName("choir"))));
-        IdentitySources.Tokens grouped =
-                _ -> new ExternalUser(ADA, false, Optional.empty(), named.get());
+        LoginMethod grouped = _ -> new ExternalUser(ADA, false, Optional.empty(), named.get());
         try (var source =
-                new DirectoryRig(new IdentitySources(grouped, (_, _) -> Optional.empty()))) {
+                new DirectoryRig(
+                        new IdentitySources(
+                                Map.of(Credential.TOKEN, grouped),
+                                (_, _) -> Optional.empty(),
+                                Optional.empty()))) {
             AccountId ada = source.accounts.add(ADA, OWN);
             source.accounts.groups().add(new GroupName("board"), ADA);
-            var token = new Credential.Token(Secret.of("any"));
+            var token = Credential.token(Secret.of("any"));
             var _ = source.logIn(token);
             assertEquals(named.get(), Optional.of(source.accounts.groups().of(ada)));
             named.set(Optional.of(Set.of(STAFF)));
@@ -108,7 +113,7 @@ class ExternalLoginsTest {
     @Test
     void createsAnAccountAtTheFirstLogin() {
         try (DirectoryRig open = rig(true)) {
-            var login = new Credential.Password(GRACE, OTHER);
+            var login = Credential.password(GRACE, OTHER);
             Identity grace = open.logIn(login);
 
             assertEquals(grace, open.logIn(login));
@@ -125,10 +130,10 @@ class ExternalLoginsTest {
         Secret token = Secret.of("ada");
         var identity = new Identity(ada, ADA, Identity.TOKEN);
 
-        var credential = new Credential.Token(token);
+        var credential = Credential.token(token);
         assertEquals(identity, rig.logIn(credential));
         assertEquals(identity, rig.logIn(credential, Optional.of(ADA)));
         assertThrows(MailException.class, () -> rig.logIn(credential, Optional.of(GRACE)));
-        assertRefused("The user has no account", new Credential.Token(Secret.of("edsger")));
+        assertRefused("The user has no account", Credential.token(Secret.of("edsger")));
     }
 }

@@ -53,12 +53,11 @@ class ScramLoginsTest {
     }
 
     private void logInByPassword() {
-        var _ = rig.logIn(new Credential.Password(ADA, Secret.of(PASSWORD)));
+        var _ = rig.logIn(Credential.password(ADA, Secret.of(PASSWORD)));
     }
 
     /** Makes the proof of a client for a challenge of a node. */
-    private static Credential.ScramProof proof(
-            LoginName user, String password, ScramChallenge challenge) {
+    private static Credential proof(LoginName user, String password, ScramChallenge challenge) {
         String salt = Base64.getEncoder().encodeToString(challenge.salt().toArray());
         String server =
                 "r=client%s,s=%s,i=%d".formatted(challenge.nonce(), salt, challenge.iterations());
@@ -72,7 +71,7 @@ class ScramLoginsTest {
                         + ","
                         + last.substring(0, end);
         Octets proof = Octets.wrap(Base64.getDecoder().decode(last.substring(end + 3)));
-        return new Credential.ScramProof(user, challenge.nonce(), message, proof);
+        return Credential.scram(user, challenge.nonce(), message, proof);
     }
 
     private static void assertRefused(String reason, Runnable login) {
@@ -122,7 +121,7 @@ class ScramLoginsTest {
     @Test
     void refusesAProofThatIsSentAgainLater() {
         logInByPassword();
-        Credential.ScramProof proof = proof(ADA, PASSWORD, scram.begin(ADA));
+        Credential proof = proof(ADA, PASSWORD, scram.begin(ADA));
         var _ = rig.logIn(proof);
         rig.clock.advance(Duration.ofMinutes(2));
 
@@ -132,8 +131,11 @@ class ScramLoginsTest {
                 "The SCRAM nonce is not valid",
                 () ->
                         rig.logIn(
-                                new Credential.ScramProof(
-                                        ADA, fresh, proof.message(), proof.proof())));
+                                Credential.scram(
+                                        ADA,
+                                        fresh,
+                                        proof.text(1),
+                                        Octets.wrap(proof.part(2).reveal()))));
     }
 
     @Test

@@ -2,7 +2,7 @@ package io.culver.imap.admission;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.Network;
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.List;
  * @param commandBurst commands that a user may send at once after a pause
  * @param searchesPerUser searches of one user that run at the same time; others wait
  * @param searchWait how long a search may wait before it is rejected
- * @param guesses the limits on wrong passwords
+ * @param throttle the limits on wrong passwords
  */
 public record AdmissionConfig(
         List<Network> trustedNetworks,
@@ -35,7 +35,7 @@ public record AdmissionConfig(
         int commandBurst,
         int searchesPerUser,
         Duration searchWait,
-        GuessLimits guesses) {
+        ThrottleLimits throttle) {
 
     public static final AdmissionConfig STANDARD =
             new AdmissionConfig(
@@ -48,7 +48,7 @@ public record AdmissionConfig(
                     FrontendLimits.COMMAND_BURST,
                     FrontendLimits.SEARCHES_PER_USER,
                     FrontendLimits.SEARCH_WAIT,
-                    GuessLimits.STANDARD);
+                    ThrottleLimits.STANDARD);
 
     public AdmissionConfig {
         trustedNetworks = List.copyOf(trustedNetworks);

@@ -5,7 +5,8 @@ import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.model.admission.GuessCounts;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.ThrottleLimits;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.util.Optional;
@@ -15,21 +16,15 @@ public final class AdmissionControl {
 
     private final AdmissionConfig config;
     private final ConnectionRate rate;
-    private final LoginDelays delays;
     private final AddressUsers addressUsers;
     private final Users users;
     private final Alarms alarms;
     private final LimitHits hits;
 
-    /**
-     * @param guesses counts wrong passwords, for all front ends together
-     */
-    public AdmissionControl(
-            AdmissionConfig config, GuessCounts guesses, Clock clock, LimitHits hits) {
+    public AdmissionControl(AdmissionConfig config, Clock clock, LimitHits hits) {
         this.config = config;
         this.addressUsers = new AddressUsers(clock);
         this.rate = new ConnectionRate(clock, config);
-        this.delays = new LoginDelays(guesses, config.guesses(), addressUsers);
         this.alarms = new Alarms(clock, hits);
         this.users = new Users(clock, config, alarms, hits);
         this.hits = hits;
@@ -63,18 +58,13 @@ public final class AdmissionControl {
         return may;
     }
 
-    /** Begins a login attempt, which the caller must end. */
-    public LoginAttempt attempt(InetAddress client, String user, Secret password) {
+    /** How a login with this password is throttled; empty if the client is trusted. */
+    public Optional<LoginAttempt> attempt(InetAddress client, String user, Secret password) {
         if (trusts(client)) {
-            return LoginAttempt.UNLIMITED;
+            return Optional.empty();
         }
-        LoginAttempt attempt = delays.begin(client, user, password);
-        if (attempt.isRejected()) {
-            hits.count(ClientLimit.LOGIN_SPRAYING);
-        } else if (!attempt.delay().isZero()) {
-            hits.count(ClientLimit.LOGIN_DELAY);
-        }
-        return attempt;
+        ThrottleLimits limits = config.throttle().withUsers(addressUsers.besidesOne(client));
+        return Optional.of(LoginAttempt.of(user, client, password, limits));
     }
 
     /** Counts a failed login, and reports a client that fails for too many different users. */

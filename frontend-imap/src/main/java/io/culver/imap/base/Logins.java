@@ -1,7 +1,6 @@
 package io.culver.imap.base;
 
 import io.culver.imap.admission.AdmissionControl;
-import io.culver.imap.admission.LoginAttempt;
 import io.culver.imap.admission.UserConnection;
 import io.culver.imap.base.LoginLog.Result;
 import io.culver.imap.limits.ClientLimit;
@@ -15,12 +14,17 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.store.Account;
+import io.culver.imap.store.LoginResult;
 import io.culver.imap.store.MailStore;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.login.Credential;
+import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Logs users in, for LOGIN and AUTHENTICATE. Repeated failures delay the next attempt, and in the
@@ -60,59 +64,80 @@ final class Logins {
 
     /** Logs in. A failure does not reveal whether the user or the credential was wrong. */
     Reply logIn(String mechanism, Claim claim, Session session, Responder out) {
-        LoginAttempt limits =
-                claim.guess()
-                        .map(guess -> admission.attempt(session.client(), claim.user(), guess))
-                        .orElse(LoginAttempt.UNLIMITED);
-        var attempt = new Attempt(limits, mechanism, claim, session);
-        if (limits.isRejected()) {
-            attempt.end(Result.FAILED, "Too many attempts");
-            return failed(
-                    Reply.no(Code.UNAVAILABLE, "Too many login attempts; try again later"),
-                    session,
-                    out);
-        }
-        return limits.delay().isZero()
-                ? attempt.run(out)
-                : new Reply.Delayed(limits.delay(), attempt);
+        var attempt = new Attempt(mechanism, claim, session);
+        return attempt.logged(() -> attempt.begin(out), out);
     }
 
     /** One attempt, which may have to wait because of earlier failures. It ends exactly once. */
-    private final class Attempt implements Reply.DelayedStep {
+    private final class Attempt {
 
-        private final LoginAttempt limits;
         private final String mechanism;
         private final Claim claim;
         private final Session session;
+        private boolean hasEnded;
 
-        Attempt(LoginAttempt limits, String mechanism, Claim claim, Session session) {
-            this.limits = limits;
+        Attempt(String mechanism, Claim claim, Session session) {
             this.mechanism = mechanism;
             this.claim = claim;
             this.session = session;
         }
 
-        @Override
-        public Reply run(Responder out) {
+        Reply begin(Responder out) {
+            return switch (store.logIn(request())) {
+                case LoginResult.Accepted(var account) -> accept(account);
+                case LoginResult.Delayed login -> {
+                    hits.count(ClientLimit.LOGIN_DELAY);
+                    yield new Reply.Delayed(login.delay(), new Waiting(login));
+                }
+                case LoginResult.Rejected() -> reject(out);
+            };
+        }
+
+        private Reply reject(Responder out) {
+            hits.count(ClientLimit.LOGIN_SPRAYING);
+            end(Result.FAILED, "Too many attempts");
+            Reply.Finished no =
+                    Reply.no(Code.UNAVAILABLE, "Too many login attempts; try again later");
+            return failed(no, session, out);
+        }
+
+        private LoginRequest request() {
+            Optional<LoginAttempt> attempt =
+                    claim.guessable()
+                            .flatMap(it -> admission.attempt(session.client(), claim.user(), it));
+            if (attempt.isEmpty()) {
+                return claim.toRequest(client());
+            }
             try {
-                Account account = store.logIn(claim.toRequest(client()));
-                limits.succeeded();
-                return claim.finalChallenge(account.identity())
-                        .map(text -> SaslResponse.to(text, new Confirmation(account)))
-                        .orElseGet(() -> enter(account));
+                return claim.toRequest(client()).throttledAs(attempt.get());
+            } catch (MailException invalid) { // such as an empty password, which counts, too
+                Credential wrong = Credential.wrong(String.valueOf(invalid.getMessage()));
+                return new LoginRequest(wrong, Optional.empty(), client(), attempt);
+            }
+        }
+
+        /** Runs a step, and logs its failure. */
+        Reply logged(Supplier<Reply> step, Responder out) {
+            try {
+                return step.get();
             } catch (MailException refusal) {
                 String reason = String.valueOf(refusal.getMessage());
                 if (refusal.error() != MailError.AUTHENTICATION_FAILED) {
                     end(Result.UNAVAILABLE, reason);
                     throw refusal;
                 }
-                limits.failed();
                 end(Result.FAILED, reason);
                 return refuse(out);
             } catch (RuntimeException fault) {
                 end(Result.UNAVAILABLE, "Internal error");
                 throw fault;
             }
+        }
+
+        private Reply accept(Account account) {
+            return claim.finalChallenge(account.identity())
+                    .map(text -> SaslResponse.to(text, new Confirmation(account)))
+                    .orElseGet(() -> enter(account));
         }
 
         private LoginClient client() {
@@ -142,16 +167,35 @@ final class Logins {
             return Reply.ok(CapabilityList.of(session), "Logged in");
         }
 
-        @Override
-        public void cancel() {
-            end(Result.ABANDONED, "Connection ended");
-        }
-
         private void end(Result result, String reason) {
-            limits.end();
+            if (hasEnded) {
+                return; // the response could not be sent
+            }
+            hasEnded = true;
             log.ended(session, mechanism, claim.user(), result, reason);
             if (result == Result.FAILED) {
                 admission.loginFailed(session.client(), claim.user());
+            }
+        }
+
+        /** The password is checked after a delay. */
+        private final class Waiting implements Reply.DelayedStep {
+
+            private final LoginResult.Delayed login;
+
+            Waiting(LoginResult.Delayed login) {
+                this.login = login;
+            }
+
+            @Override
+            public Reply run(Responder out) {
+                return logged(() -> accept(login.check().get()), out);
+            }
+
+            @Override
+            public void cancel() {
+                login.cancel().run();
+                end(Result.ABANDONED, "Connection ended");
             }
         }
 

@@ -28,13 +28,13 @@ record PasswordClaim(String actingFor, String user, Secret password) implements 
     }
 
     @Override
-    public Optional<Secret> guess() {
+    public Optional<Secret> guessable() {
         return Optional.of(password);
     }
 
     @Override
     public LoginRequest toRequest(LoginClient client) {
-        var credential = new Credential.Password(Claim.loginName(user), checked());
+        var credential = Credential.password(Claim.loginName(user), checked());
         return new LoginRequest(credential, Claim.actingFor(actingFor), client);
     }
 

@@ -16,7 +16,7 @@ public non-sealed interface Claim extends Exchange.Step {
     String user();
 
     /** What others may guess to log in as this user; empty if there is no use in guessing. */
-    default Optional<Secret> guess() {
+    default Optional<Secret> guessable() {
         return Optional.empty();
     }
 

@@ -8,10 +8,10 @@ import io.culver.model.login.ScramChallenge;
 public interface MailStore {
 
     /**
-     * Returns the account whose mail was requested. Fails with AUTHENTICATION_FAILED for an unknown
-     * user as for a wrong credential.
+     * Returns the account whose mail was requested, or how long the login must wait. Fails with
+     * AUTHENTICATION_FAILED for an unknown user as for a wrong credential.
      */
-    Account logIn(LoginRequest login);
+    LoginResult logIn(LoginRequest login);
 
     /** Begins a login by SCRAM. Unknown users get a challenge, too. */
     ScramChallenge beginScram(LoginName user);

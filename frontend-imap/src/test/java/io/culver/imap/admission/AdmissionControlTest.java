@@ -8,12 +8,10 @@ import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.model.Secret;
-import io.culver.model.admission.GuessLimits;
-import io.culver.model.admission.GuessMemory;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -41,8 +39,7 @@ class AdmissionControlTest {
                             1_000,
                             2,
                             Duration.ofSeconds(1),
-                            GuessLimits.STANDARD),
-                    new GuessMemory(clock, new SecureRandom()),
+                            ThrottleLimits.STANDARD),
                     clock,
                     new LimitHits(meters));
 
@@ -114,20 +111,21 @@ class AdmissionControlTest {
             for (int command = 0; command < 10; command++) {
                 assertEquals(Duration.ZERO, connection.countCommand());
             }
-            LoginAttempt attempt = admission.attempt(TRUSTED, "alice", Secret.of("guess " + i));
-            assertEquals(Duration.ZERO, attempt.delay());
-            attempt.failed();
-            attempt.end();
+            assertEquals(Optional.empty(), admission.attempt(TRUSTED, "alice", Secret.of("any")));
         }
     }
 
     @Test
-    void countsDelayedLogins() {
-        for (int i = 0; i < 3; i++) {
-            LoginAttempt attempt = admission.attempt(HERE, "alice", Secret.of("guess " + i));
-            attempt.failed();
-            attempt.end();
-        }
-        assertEquals(1, hits("login-delay"));
+    void allowsAnAddressAWrongPasswordForEachFurtherUser() {
+        int standard = ThrottleLimits.STANDARD.perAddress();
+        assertEquals(standard, perAddress());
+        admit(HERE);
+        assertEquals(standard, perAddress());
+        assertTrue(admission.admit(HERE, new LoginName("bob")).isPresent());
+        assertEquals(standard + 1, perAddress());
+    }
+
+    private int perAddress() {
+        return admission.attempt(HERE, "eve", Secret.of("any")).orElseThrow().limits().perAddress();
     }
 }

@@ -5,11 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
-import io.culver.model.admission.GuessMemory;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
-import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 
 /** What a front end reports as misuse. */
@@ -22,11 +20,7 @@ class AlarmsTest {
     private final ManualClock clock = new ManualClock();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final AdmissionControl admission =
-            new AdmissionControl(
-                    AdmissionConfig.STANDARD,
-                    new GuessMemory(clock, new SecureRandom()),
-                    clock,
-                    new LimitHits(meters));
+            new AdmissionControl(AdmissionConfig.STANDARD, clock, new LimitHits(meters));
 
     private double alarms(String name) {
         return meters.counter("imap_alarms_total", "alarm", name).count();

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.limits.Timeouts;
 import io.culver.model.Network;
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.testkit.imap.ImapClient;
 import java.time.Duration;
@@ -278,7 +278,7 @@ class ConnectionLimitsTest {
                     commandBurst,
                     STANDARD.searchesPerUser(),
                     searchWait,
-                    new GuessLimits(delay, DELAY_MAX, 1, guessesPerAddress));
+                    new ThrottleLimits(delay, DELAY_MAX, 1, guessesPerAddress));
         }
     }
 }

@@ -3,11 +3,15 @@ package io.culver.imap.admission;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.throttle.Throttle;
+import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.imap.limits.LimitHits;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.model.admission.GuessLimits;
-import io.culver.model.admission.GuessMemory;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
@@ -41,14 +45,15 @@ class GuessingTest {
     private final Random random = new Random(1);
     private final PriorityQueue<Step> steps =
             new PriorityQueue<>(Comparator.comparing(Step::at).thenComparingInt(Step::number));
-    private final List<AdmissionControl> frontEnds =
-            frontEnds(new GuessMemory(clock, new SecureRandom()));
+    private final Throttle node =
+            new Throttle(ThrottlePeers.NONE, clock, new SecureRandom(), new SimpleMeterRegistry());
+    private final List<AdmissionControl> frontEnds = frontEnds();
     private int numbered;
     private int guesses;
 
     private record Step(Instant at, int number, Runnable run) {}
 
-    private List<AdmissionControl> frontEnds(GuessMemory counts) {
+    private List<AdmissionControl> frontEnds() {
         AdmissionConfig standard = AdmissionConfig.STANDARD;
         var config =
                 new AdmissionConfig(
@@ -61,10 +66,10 @@ class GuessingTest {
                         standard.commandBurst(),
                         standard.searchesPerUser(),
                         standard.searchWait(),
-                        standard.guesses());
+                        standard.throttle());
         var hits = new LimitHits(new SimpleMeterRegistry());
         return IntStream.range(0, FRONT_ENDS)
-                .mapToObj(i -> new AdmissionControl(config, counts, clock, hits))
+                .mapToObj(i -> new AdmissionControl(config, clock, hits))
                 .toList();
     }
 
@@ -99,16 +104,15 @@ class GuessingTest {
             return;
         }
         Secret password = Secret.of("guess " + random.nextLong());
-        LoginAttempt attempt = frontEnd.attempt(client, users.get(), password);
-        Duration delay = attempt.isRejected() ? PAUSE : attempt.delay().plus(CHECK);
+        LoginAttempt attempt = frontEnd.attempt(client, users.get(), password).orElseThrow();
+        LoginDelay delay = node.begin(attempt);
         after(
-                delay.plus(ROUND_TRIP),
+                (delay.isRejected() ? PAUSE : delay.time().plus(CHECK)).plus(ROUND_TRIP),
                 () -> {
-                    if (!attempt.isRejected()) {
+                    if (!delay.isRejected()) {
                         guesses++;
-                        attempt.failed();
+                        node.end(attempt, Outcome.WRONG);
                     }
-                    attempt.end();
                     guess(client, frontEnd, attempts - 1, users);
                 });
     }
@@ -120,19 +124,18 @@ class GuessingTest {
         if (!frontEnd.mayConnect(client)) {
             return Optional.empty();
         }
-        LoginAttempt attempt = frontEnd.attempt(client, user, Secret.of("right"));
-        if (attempt.isRejected()) {
-            attempt.end();
+        LoginAttempt attempt = frontEnd.attempt(client, user, Secret.of("right")).orElseThrow();
+        LoginDelay delay = node.begin(attempt);
+        if (delay.isRejected()) {
             return Optional.empty();
         }
         after(
-                attempt.delay().plus(CHECK),
+                delay.time().plus(CHECK),
                 () -> {
-                    attempt.succeeded();
-                    attempt.end();
+                    node.end(attempt, Outcome.RIGHT);
                     frontEnd.admit(client, new LoginName(user)).ifPresent(UserConnection::end);
                 });
-        return Optional.of(attempt.delay());
+        return Optional.of(delay.time());
     }
 
     private Duration logIn(String address, String user) {
@@ -183,7 +186,7 @@ class GuessingTest {
             Duration waited = logIn(OFFICE, "colleague" + i);
             longest = longest.compareTo(waited) < 0 ? waited : longest;
         }
-        assertTrue(longest.compareTo(GuessLimits.STANDARD.maxDelay()) <= 0, longest::toString);
+        assertTrue(longest.compareTo(ThrottleLimits.STANDARD.maxDelay()) <= 0, longest::toString);
         long minutes = 299 * 20 / 60;
         assertTrue(guesses < 270 * minutes, () -> guesses + " guesses");
     }

@@ -213,7 +213,7 @@ class HostileLoginTest {
     @Test
     void countsNoFailuresWhileTheDirectoryIsUnavailable() {
         int delays = HOST.hits("login-delay");
-        HOST.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.UNAVAILABLE);
+        HOST.node().refuse(DirectoryGrpc.getLogInMethod(), Status.UNAVAILABLE);
         for (int i = 0; i < 2 * FrontendLimits.FAILED_LOGINS; i++) {
             String password = i % 2 == 0 ? CulverHost.PASSWORD : "wrong " + i;
             assertEquals(
@@ -224,7 +224,7 @@ class HostileLoginTest {
         assertEquals(
                 "NO [UNAVAILABLE] Temporarily unavailable; retry in 10 seconds",
                 client.command(initial).status());
-        HOST.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.OK);
+        HOST.node().refuse(DirectoryGrpc.getLogInMethod(), Status.OK);
         assertTrue(client.login(HOST.login(), CulverHost.PASSWORD).isOk());
         assertEquals(delays, HOST.hits("login-delay"));
     }

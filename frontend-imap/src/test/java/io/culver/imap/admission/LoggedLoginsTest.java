@@ -15,7 +15,7 @@ import io.culver.imap.limits.Timeouts;
 import io.culver.imap.netty.TlsFiles;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
@@ -93,10 +93,10 @@ class LoggedLoginsTest {
     }
 
     private static CulverHost host(Duration delay) {
-        return host(new GuessLimits(delay, delay, 1, 1_000));
+        return host(new ThrottleLimits(delay, delay, 1, 1_000));
     }
 
-    private static CulverHost host(GuessLimits guesses) {
+    private static CulverHost host(ThrottleLimits guesses) {
         return new CulverHost(Optional.of(certificate), admission(guesses), Timeouts.STANDARD);
     }
 
@@ -117,7 +117,7 @@ class LoggedLoginsTest {
     }
 
     /** Nobody is trusted, and each user may have one connection. */
-    private static AdmissionConfig admission(GuessLimits guesses) {
+    private static AdmissionConfig admission(ThrottleLimits guesses) {
         AdmissionConfig standard = AdmissionConfig.STANDARD;
         return new AdmissionConfig(
                 List.of(),
@@ -223,14 +223,14 @@ class LoggedLoginsTest {
         assertEquals("Unknown user", reason("Login failed", USER + "-not", CulverHost.PASSWORD));
         assertEquals(3, host.logins("failed"));
 
-        host.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.UNAVAILABLE);
+        host.node().refuse(DirectoryGrpc.getLogInMethod(), Status.UNAVAILABLE);
         assertEquals(
                 "the service does not answer",
                 reason("Login unavailable", USER, CulverHost.PASSWORD));
-        host.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.INTERNAL);
+        host.node().refuse(DirectoryGrpc.getLogInMethod(), Status.INTERNAL);
         assertEquals("Internal error", reason("Login unavailable", USER, CulverHost.PASSWORD));
         assertEquals(2, host.logins("unavailable"));
-        host.node().refuse(DirectoryGrpc.getAuthenticateMethod(), Status.OK);
+        host.node().refuse(DirectoryGrpc.getLogInMethod(), Status.OK);
 
         try (ImapClient first = connect()) {
             first.login(USER, CulverHost.PASSWORD).orThrow();
@@ -254,7 +254,7 @@ class LoggedLoginsTest {
     /** Delayed and rejected attempts are counted once, too. */
     @Test
     void countsEachAttemptOnce() {
-        restart(host(new GuessLimits(DELAY, DELAY, 1, 1)));
+        restart(host(new ThrottleLimits(DELAY, DELAY, 1, 1)));
         try (ImapClient client = connect()) {
             client.login(USER, CulverHost.PASSWORD).orThrow();
             client.command("LOGOUT").orThrow();

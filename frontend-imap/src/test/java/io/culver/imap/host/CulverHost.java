@@ -44,6 +44,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
@@ -399,6 +400,23 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     public long answered(MethodDescriptor<?, ?> method) {
         return meters.timer("rpc_seconds", "method", method.getFullMethodName(), "result", "OK")
                 .count();
+    }
+
+    /** The number of calls of this service that have ended, by the name of their method. */
+    public Map<String, Long> calls(String service) {
+        Map<String, Long> calls = new HashMap<>();
+        for (Timer timer : meters.find("rpc_seconds").timers()) {
+            String method = String.valueOf(timer.getId().getTag("method"));
+            if (method.startsWith(service + "/") && timer.count() > 0) {
+                calls.merge(method.substring(service.length() + 1), timer.count(), Long::sum);
+            }
+        }
+        return calls;
+    }
+
+    /** The number of passwords that were hashed. */
+    public long hashes() {
+        return meters.get("culver_password_hash_seconds").timer().count();
     }
 
     /** How often clients exceeded the limit of this name. */

@@ -19,7 +19,7 @@ import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.model.Network;
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.log.AuditLine;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -105,7 +105,7 @@ class ProxyProtocolTest {
                         standard.commandBurst(),
                         standard.searchesPerUser(),
                         standard.searchWait(),
-                        new GuessLimits(Duration.ofMillis(100), Duration.ofMillis(100), 1, 20));
+                        new ThrottleLimits(Duration.ofMillis(100), Duration.ofMillis(100), 1, 20));
         return new CulverHost(
                 new ImapConfig(
                         InetAddress.getLoopbackAddress(),

@@ -8,6 +8,21 @@ import java.util.Optional;
  *
  * @param actingFor the user whose mail is requested, if it is not the one whose credential this is.
  *     RFC 4616 §2 calls it the authorization identity.
+ * @param attempt empty if the login is not throttled: the client is trusted, or the credential
+ *     cannot be guessed
  */
 public record LoginRequest(
-        Credential credential, Optional<LoginName> actingFor, LoginClient client) {}
+        Credential credential,
+        Optional<LoginName> actingFor,
+        LoginClient client,
+        Optional<LoginAttempt> attempt) {
+
+    /** A login that is not throttled. */
+    public LoginRequest(Credential credential, Optional<LoginName> actingFor, LoginClient client) {
+        this(credential, actingFor, client, Optional.empty());
+    }
+
+    public LoginRequest throttledAs(LoginAttempt counted) {
+        return new LoginRequest(credential, actingFor, client, Optional.of(counted));
+    }
+}

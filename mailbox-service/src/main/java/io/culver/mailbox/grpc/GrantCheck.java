@@ -45,6 +45,7 @@ public final class GrantCheck implements ServerInterceptor {
                     AdmissionGrpc.getEndAttemptMethod(),
                     AdmissionGrpc.getJudgeStrangerMethod(),
                     AdmissionGrpc.getAddStrangerMethod(),
+                    DirectoryGrpc.getLogInMethod(),
                     DirectoryGrpc.getAuthenticateMethod(),
                     DirectoryGrpc.getBeginScramMethod(),
                     DirectoryGrpc.getRenewMethod());

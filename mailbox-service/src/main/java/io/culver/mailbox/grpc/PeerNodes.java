@@ -1,6 +1,7 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.grpc.PeerHeldLogins;
+import io.culver.accounts.grpc.GrpcThrottlePeers;
+import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.peer.Peers;
@@ -8,7 +9,6 @@ import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.admission.HeldLogins;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.AnnounceRequest;
@@ -130,10 +130,7 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
-    public List<HeldLogins.Register> heldLogins() {
-        return nodes.ring().ready().stream()
-                .filter(node -> !ownNames.contains(node))
-                .<HeldLogins.Register>map(node -> new PeerHeldLogins(nodes.at(node)))
-                .toList();
+    public ThrottlePeers throttles() {
+        return new GrpcThrottlePeers(nodes, node -> ownNames.contains(node));
     }
 }

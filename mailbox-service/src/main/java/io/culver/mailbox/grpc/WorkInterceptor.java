@@ -20,6 +20,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WorkInterceptor implements ServerInterceptor {
     private static final String PACKAGE = "culver.mailbox.v1.";
+    private static final Set<String> LOGINS =
+            Set.of("Directory/LogIn", "Directory/Authenticate", "Directory/BeginScram");
 
     private final Workload workload;
 
@@ -40,7 +43,7 @@ public final class WorkInterceptor implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String method = call.getMethodDescriptor().getFullMethodName().substring(PACKAGE.length());
-        if (method.equals("Directory/Authenticate") || method.equals("Directory/BeginScram")) {
+        if (LOGINS.contains(method)) {
             workload.requireRoom(); // logins take no place: hashing has a queue of its own
         }
         Optional<Job.Kind> kind = kind(method);

@@ -1,9 +1,8 @@
 package io.culver.mailbox.peer;
 
+import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
-import io.culver.model.admission.HeldLogins;
-import java.util.List;
 
 /** The other nodes of the mailbox service. */
 public interface Peers {
@@ -25,11 +24,6 @@ public interface Peers {
 
                 @Override
                 public void onMove(Runnable listener) {}
-
-                @Override
-                public List<HeldLogins.Register> heldLogins() {
-                    return List.of();
-                }
             };
 
     /** Whether the account belongs to another node. Returns immediately. */
@@ -60,9 +54,8 @@ public interface Peers {
     /** Registers a listener that is called whenever the set of nodes changes. */
     void onMove(Runnable listener);
 
-    /**
-     * The login attempts that each other node holds back. Using them fails with {@code UNAVAILABLE}
-     * if the node cannot be reached.
-     */
-    List<HeldLogins.Register> heldLogins();
+    /** The wrong passwords that the other nodes count. */
+    default ThrottlePeers throttles() {
+        return ThrottlePeers.NONE;
+    }
 }

@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.LimitAdministrationGrpcService;
+import io.culver.accounts.throttle.Throttle;
+import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.Secret;
-import io.culver.model.admission.Guess;
-import io.culver.model.admission.GuessLimits;
-import io.culver.model.admission.GuessMemory;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.HeldLogins;
 import io.culver.proto.mailbox.v1.LimitAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListHeldLoginsRequest;
@@ -22,6 +23,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.security.SecureRandom;
@@ -36,8 +38,8 @@ import org.junit.jupiter.api.Test;
 /** The operator's commands list and release the delayed logins of all nodes. */
 class LimitAdministrationGrpcServiceTest {
     private final String name = UUID.randomUUID().toString();
-    private final GuessMemory here = new GuessMemory(Clock.systemUTC(), new SecureRandom());
-    private final GuessMemory there = new GuessMemory(Clock.systemUTC(), new SecureRandom());
+    private final Throttle here = node();
+    private final Throttle there = node();
     private final ManagedChannel toPeer = InProcessChannelBuilder.forName(name + "-peer").build();
     private final ManagedChannel toHere = InProcessChannelBuilder.forName(name).build();
     private Server peer;
@@ -47,7 +49,15 @@ class LimitAdministrationGrpcServiceTest {
     void start() throws IOException {
         peer = serve(name + "-peer", new AdmissionGrpcService(there));
         var peers = new PeerNodes(Nodes.one(toPeer), _ -> false, Runnable::run);
-        server = serve(name, new LimitAdministrationGrpcService(here, peers::heldLogins));
+        server = serve(name, new LimitAdministrationGrpcService(here, peers.throttles()));
+    }
+
+    private static Throttle node() {
+        return new Throttle(
+                ThrottlePeers.NONE,
+                Clock.systemUTC(),
+                new SecureRandom(),
+                new SimpleMeterRegistry());
     }
 
     private static Server serve(String name, BindableService... services) throws IOException {
@@ -62,13 +72,14 @@ class LimitAdministrationGrpcServiceTest {
         List.of(peer, server).forEach(Server::shutdownNow);
     }
 
-    private static void guess(GuessMemory node, String user, int addresses) {
+    private static void guess(Throttle node, String user, int addresses) {
         for (int i = 0; i < addresses; i++) {
             InetAddress client = InetAddress.ofLiteral("192.0.2." + i);
             for (String password : List.of("one", "two")) {
-                Guess guess = Guess.of(user, client, Secret.of(password));
-                var _ = node.begin(guess, GuessLimits.STANDARD);
-                var _ = node.end(guess, Guess.Outcome.WRONG, GuessLimits.STANDARD);
+                var attempt =
+                        LoginAttempt.of(user, client, Secret.of(password), ThrottleLimits.STANDARD);
+                var _ = node.begin(attempt);
+                node.end(attempt, LoginAttempt.Outcome.WRONG);
             }
         }
     }

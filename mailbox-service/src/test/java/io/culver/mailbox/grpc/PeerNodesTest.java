@@ -18,7 +18,6 @@ import io.culver.model.MailError;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
-import io.culver.model.admission.HeldLogins;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
@@ -258,11 +257,6 @@ class PeerNodesTest {
         @Override
         public void onMove(Runnable listener) {
             listeners.add(listener);
-        }
-
-        @Override
-        public List<HeldLogins.Register> heldLogins() {
-            return seen.heldLogins();
         }
     }
 

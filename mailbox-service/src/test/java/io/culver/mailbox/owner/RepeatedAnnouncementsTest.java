@@ -8,7 +8,6 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.admission.HeldLogins;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -78,10 +77,5 @@ class RepeatedAnnouncementsTest {
 
         @Override
         public void onMove(Runnable listener) {}
-
-        @Override
-        public List<HeldLogins.Register> heldLogins() {
-            return List.of();
-        }
     }
 }

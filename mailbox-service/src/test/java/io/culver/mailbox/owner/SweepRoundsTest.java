@@ -17,7 +17,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
-import io.culver.model.admission.HeldLogins;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -93,11 +92,6 @@ class SweepRoundsTest {
 
                 @Override
                 public void onMove(Runnable listener) {}
-
-                @Override
-                public List<HeldLogins.Register> heldLogins() {
-                    return List.of();
-                }
             };
 
     @BeforeEach

@@ -15,7 +15,7 @@ public final class MethodCallers {
      */
     private static final String LIST =
             """
-            culver.mailbox.v1.Directory   | frontend-imap        | Authenticate BeginScram Renew
+            culver.mailbox.v1.Directory   | frontend-imap        | LogIn Authenticate BeginScram Renew
             culver.mailbox.v1.Directory   | search               | AccountIds
             culver.mailbox.v1.Directory   | lmtp                 | FindRecipient
             culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep
@@ -24,6 +24,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Admission   | frontend-imap        | BeginAttempt EndAttempt
             culver.mailbox.v1.Admission   | frontend-imap        | JudgeStranger AddStranger
             culver.mailbox.v1.Admission   | mailbox              | ListHeld Release
+            culver.mailbox.v1.Admission   | mailbox              | JudgeAddress AddToAddress
             culver.mailbox.v1.Filters     | lmtp                 | Remember
             culver.mailbox.v1.Mailboxes   | frontend-imap lmtp   | Create
             culver.mailbox.v1.Mailboxes   | frontend-imap        | List Open Status Delete

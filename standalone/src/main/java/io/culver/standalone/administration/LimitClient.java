@@ -2,8 +2,8 @@ package io.culver.standalone.administration;
 
 import io.culver.model.LoginName;
 import io.culver.model.Network;
-import io.culver.model.admission.HeldLogins;
-import io.culver.proto.GuessCodec;
+import io.culver.model.login.DelayedLogins;
+import io.culver.proto.ThrottleCodec;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.LimitAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListHeldLoginsRequest;
@@ -30,12 +30,12 @@ public final class LimitClient {
      */
     public record Answer<T>(T value, int silentNodes) {}
 
-    public Answer<List<HeldLogins>> list() {
+    public Answer<List<DelayedLogins>> list() {
         var response =
                 ServiceCalls.read(
                         () -> calls().listHeldLogins(ListHeldLoginsRequest.getDefaultInstance()));
         return new Answer<>(
-                response.getHeldList().stream().map(GuessCodec::decode).toList(),
+                response.getHeldList().stream().map(ThrottleCodec::decode).toList(),
                 response.getSilentNodes());
     }
 

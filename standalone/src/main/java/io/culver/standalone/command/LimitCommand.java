@@ -1,6 +1,6 @@
 package io.culver.standalone.command;
 
-import io.culver.model.admission.HeldLogins;
+import io.culver.model.login.DelayedLogins;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.LimitClient;
 import java.io.PrintWriter;
@@ -35,7 +35,7 @@ public final class LimitCommand {
         }
     }
 
-    private static String line(HeldLogins held) {
+    private static String line(DelayedLogins held) {
         return "%s: %d wrong passwords%s, next attempt in %d s"
                 .formatted(
                         held.name(),

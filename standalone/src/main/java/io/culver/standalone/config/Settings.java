@@ -83,7 +83,7 @@ public final class Settings implements AutoCloseable {
                         SieveSettings.class,
                         LoginSettings.class,
                         LimitSettings.class,
-                        GuessSettings.class,
+                        ThrottleSettings.class,
                         HandoverSettings.class,
                         MailboxSettings.class,
                         AccountSettings.class,
@@ -129,8 +129,8 @@ public final class Settings implements AutoCloseable {
         return bound(LimitSettings.class);
     }
 
-    public GuessSettings guesses() {
-        return bound(GuessSettings.class);
+    public ThrottleSettings throttle() {
+        return bound(ThrottleSettings.class);
     }
 
     public MailboxSettings mailbox() {

@@ -38,7 +38,7 @@ final class FrontendRoles {
                         LoginConfigs.config(settings.login(), settings.oidc()),
                         settings.login().clientAuthority(),
                         settings.limits(),
-                        settings.guesses().limits());
+                        settings.throttle().limits());
         process.warmUp();
         ImapFrontend started =
                 new ImapFrontend(

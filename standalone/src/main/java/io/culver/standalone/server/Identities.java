@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.source.certificate.ClientCertificates;
 import io.culver.accounts.source.ldap.LdapConfig;
 import io.culver.accounts.source.ldap.LdapPasswords;
@@ -9,6 +10,7 @@ import io.culver.accounts.source.oidc.OpenIdConfig;
 import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
 import io.culver.accounts.source.oidc.OpenIdProvider;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.LdapSettings;
 import io.culver.standalone.config.LoginSettings;
@@ -25,8 +27,10 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Clock;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
@@ -41,25 +45,31 @@ final class Identities {
 
     /** Opens no connection before the first login. */
     static IdentitySources of(Settings settings, Clock clock, Closers closers) {
-        OidcSettings oidc = settings.oidc();
         LdapSettings ldap = settings.ldap();
         Optional<LdapPasswords> directory =
                 ldap.servers().isEmpty()
                         ? Optional.empty()
                         : Optional.of(closers.add(directory(settings, clock)));
         return new IdentitySources(
-                oidc.issuer().isEmpty()
-                        ? IdentitySources.NONE.tokens()
-                        : closers.add(provider(oidc, clock)),
+                methods(settings, clock, closers),
                 directory.isEmpty() ? IdentitySources.NONE.passwords() : directory.get(),
-                certificates(settings.login(), clock),
                 directory.filter(_ -> ldap.addAccounts()).map(IdentitySources.Users.class::cast));
     }
 
-    private static IdentitySources.Certificates certificates(LoginSettings login, Clock clock) {
-        if (login.clientAuthority().isEmpty()) {
-            return IdentitySources.NONE.certificates();
+    /** The login methods that are configured, besides passwords. */
+    private static Map<String, LoginMethod> methods(
+            Settings settings, Clock clock, Closers closers) {
+        Map<String, LoginMethod> methods = new HashMap<>();
+        if (!settings.oidc().issuer().isEmpty()) {
+            methods.put(Credential.TOKEN, closers.add(provider(settings.oidc(), clock)));
         }
+        if (!settings.login().clientAuthority().isEmpty()) {
+            methods.put(Credential.CERTIFICATE, certificates(settings.login(), clock));
+        }
+        return methods;
+    }
+
+    private static LoginMethod certificates(LoginSettings login, Clock clock) {
         try {
             return new ClientCertificates(
                     Path.of(login.clientAuthority()), login.certificateAttribute(), clock);

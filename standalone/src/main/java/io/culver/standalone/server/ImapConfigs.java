@@ -12,7 +12,7 @@ import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.model.DataSize;
 import io.culver.model.Network;
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ImapSettings;
 import io.culver.standalone.config.LimitSettings;
@@ -39,7 +39,7 @@ final class ImapConfigs {
             LoginConfig login,
             String clientAuthority,
             LimitSettings limits,
-            GuessLimits guesses) {
+            ThrottleLimits throttle) {
         InetAddress address = address(settings.address());
         if (settings.insecurePlaintextLogin() && !address.isLoopbackAddress()) {
             throw new ConfigurationException(
@@ -66,7 +66,7 @@ final class ImapConfigs {
                 settings.i18nLevel(),
                 login,
                 networks("culver.imap.proxy-protocol-from", settings.proxyProtocolFrom()),
-                admission(limits, guesses),
+                admission(limits, throttle),
                 Timeouts.STANDARD,
                 uploads(limits.messageMebibytes(), settings.literalPlus()),
                 messageLimits(limits),
@@ -102,7 +102,7 @@ final class ImapConfigs {
         return new MessageLimitConfig(perCommand, perSave);
     }
 
-    private static AdmissionConfig admission(LimitSettings limits, GuessLimits guesses) {
+    private static AdmissionConfig admission(LimitSettings limits, ThrottleLimits throttle) {
         return new AdmissionConfig(
                 networks("culver.limits.trusted-networks", limits.trustedNetworks()),
                 atLeast(1, "culver.limits.connections-per-minute", limits.connectionsPerMinute()),
@@ -119,7 +119,7 @@ final class ImapConfigs {
                 atLeast(1, "culver.limits.command-burst", limits.commandBurst()),
                 atLeast(1, "culver.limits.searches-per-user", limits.searchesPerUser()),
                 AdmissionConfig.STANDARD.searchWait(),
-                guesses);
+                throttle);
     }
 
     static List<Network> networks(String key, String text) {

@@ -88,7 +88,7 @@ class ConfigFileTest {
                     new LimitSettings(
                             "127.0.0.0/8, ::1", 120, 5000, 60, 20, 100, 1000, 2, 50, 0, 0),
                     settings.limits());
-            assertEquals(new GuessSettings(seconds(2), seconds(15), 1, 20), settings.guesses());
+            assertEquals(new ThrottleSettings(seconds(2), seconds(15), 1, 20), settings.throttle());
             assertEquals(
                     new MailboxSettings(
                             "127.0.0.1",
@@ -162,7 +162,8 @@ class ConfigFileTest {
             assertEquals(
                     new LimitSettings("", 11, 12, 13, 14, 15, 16, 17, 18, 19, 20),
                     settings.limits());
-            assertEquals(new GuessSettings(seconds(21), seconds(22), 23, 24), settings.guesses());
+            assertEquals(
+                    new ThrottleSettings(seconds(21), seconds(22), 23, 24), settings.throttle());
             assertEquals(
                     new MailboxSettings("a", 3, "t:3", Duration.ofHours(12), 4, 5, 6, "f", "g"),
                     settings.mailbox());

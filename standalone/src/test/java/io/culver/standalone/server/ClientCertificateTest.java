@@ -8,6 +8,7 @@ import io.culver.accounts.source.certificate.ClientCertificates;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ImapClient;
@@ -209,7 +210,8 @@ class ClientCertificateTest {
         var certificates = new ClientCertificates(authorityFile, "", Clock.systemUTC());
         var chain = List.of(Octets.wrap(Owned.by(other, ADA).certificate().getEncoded()));
 
-        assertEquals(new LoginName(ADA), certificates.verify(chain).login());
+        assertEquals(
+                new LoginName(ADA), certificates.verify(Credential.certificate(chain)).login());
     }
 
     private void revoke(Owned lost, Instant nextUpdate) throws Exception {

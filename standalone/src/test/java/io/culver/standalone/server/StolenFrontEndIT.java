@@ -123,6 +123,7 @@ class StolenFrontEndIT {
     /** The methods that front ends may call without a grant. */
     private static final Set<String> LOGINS =
             Set.of(
+                    "culver.mailbox.v1.Directory/LogIn",
                     "culver.mailbox.v1.Directory/Authenticate",
                     "culver.mailbox.v1.Directory/BeginScram",
                     "culver.mailbox.v1.Directory/Renew",

@@ -1,11 +1,12 @@
 package io.culver.accounts.source.certificate;
 
 import io.culver.accounts.source.ExternalUser;
-import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.LoginMethod;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Octets;
+import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ import javax.naming.ldap.LdapName;
 import javax.naming.ldap.Rdn;
 
 /** Users whose client certificates one of the operator's authorities has signed. RFC 5280 §6 */
-public final class ClientCertificates implements IdentitySources.Certificates {
+public final class ClientCertificates implements LoginMethod {
     /** The type of an e-mail address in a certificate. RFC 5280 §4.2.1.6 */
     private static final Integer ADDRESS = 1;
 
@@ -59,8 +60,8 @@ public final class ClientCertificates implements IdentitySources.Certificates {
     }
 
     @Override
-    public ExternalUser verify(List<Octets> chain) {
-        List<X509Certificate> certificates = decode(chain);
+    public ExternalUser verify(Credential credential) {
+        List<X509Certificate> certificates = decode(credential.parts());
         X509Certificate own = certificates.getFirst();
         check(own, certificates);
         LoginName login =
@@ -68,12 +69,12 @@ public final class ClientCertificates implements IdentitySources.Certificates {
         return new ExternalUser(login, false);
     }
 
-    private static List<X509Certificate> decode(List<Octets> chain) {
+    private static List<X509Certificate> decode(List<Secret> chain) {
         List<X509Certificate> certificates = new ArrayList<>();
         try {
             CertificateFactory factory = CertificateFactory.getInstance("X.509");
-            for (Octets octets : chain) {
-                var in = new ByteArrayInputStream(octets.toArray());
+            for (Secret octets : chain) {
+                var in = new ByteArrayInputStream(octets.reveal());
                 certificates.add((X509Certificate) factory.generateCertificate(in));
             }
         } catch (CertificateException malformed) {

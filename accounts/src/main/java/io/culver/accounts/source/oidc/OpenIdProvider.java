@@ -13,11 +13,12 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.JWTParser;
 import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import io.culver.accounts.source.ExternalUser;
-import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.source.Outage;
 import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.model.login.Credential;
 import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Clock;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Verifies access tokens of one OpenID provider. */
-public final class OpenIdProvider implements IdentitySources.Tokens, AutoCloseable {
+public final class OpenIdProvider implements LoginMethod, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(OpenIdProvider.class);
 
     /** Only signatures by public keys: with HMAC, a published key could serve as the secret. */
@@ -85,7 +86,11 @@ public final class OpenIdProvider implements IdentitySources.Tokens, AutoCloseab
     }
 
     @Override
-    public ExternalUser verify(Secret token) {
+    public ExternalUser verify(Credential credential) {
+        return verify(credential.part(0));
+    }
+
+    ExternalUser verify(Secret token) {
         if (token.length() > TOKEN_OCTETS) {
             throw ClaimRules.refusal("The token is too long");
         }

@@ -26,7 +26,6 @@ record CertificateClaim(String actingFor, List<Octets> chain) implements Claim {
 
     @Override
     public LoginRequest toRequest(LoginClient client) {
-        return new LoginRequest(
-                new Credential.Certificate(chain), Claim.actingFor(actingFor), client);
+        return new LoginRequest(Credential.certificate(chain), Claim.actingFor(actingFor), client);
     }
 }

@@ -42,7 +42,7 @@ record TokenClaim(String user, Secret token, String error) implements Claim {
         if (token.length() == 0) {
             throw Claim.failure("No token");
         }
-        return new LoginRequest(new Credential.Token(token), Claim.actingFor(user), client);
+        return new LoginRequest(Credential.token(token), Claim.actingFor(user), client);
     }
 
     @Override

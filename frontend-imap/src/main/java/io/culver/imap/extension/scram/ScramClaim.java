@@ -26,13 +26,13 @@ record ScramClaim(String actingFor, LoginName login, String nonce, String messag
     }
 
     @Override
-    public Optional<Secret> guess() {
+    public Optional<Secret> guessable() {
         return Optional.of(Secret.of(proof));
     }
 
     @Override
     public LoginRequest toRequest(LoginClient client) {
-        var credential = new Credential.ScramProof(login, nonce, message, decoded());
+        var credential = Credential.scram(login, nonce, message, decoded());
         return new LoginRequest(credential, Claim.actingFor(actingFor), client);
     }
 

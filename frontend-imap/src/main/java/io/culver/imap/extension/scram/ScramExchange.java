@@ -35,7 +35,7 @@ final class ScramExchange implements Exchange {
 
     /**
      * @param channel what {@code c=} must be in the client's last message
-     * @param nonce both parts; the server's part is needed alone, too
+     * @param nonce the client's nonce, followed by {@code serverNonce}
      * @param messages the first message of each side
      */
     private record Begun(

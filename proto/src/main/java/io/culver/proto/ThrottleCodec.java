@@ -3,35 +3,41 @@ package io.culver.proto;
 import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.model.admission.Guess;
-import io.culver.model.admission.GuessLimits;
-import io.culver.model.admission.HeldLogins;
-import io.culver.model.admission.Verdict;
+import io.culver.model.login.DelayedLogins;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.mailbox.v1.EndAttemptRequest;
+import io.culver.proto.mailbox.v1.Guess;
+import io.culver.proto.mailbox.v1.GuessLimits;
+import io.culver.proto.mailbox.v1.HeldLogins;
+import io.culver.proto.mailbox.v1.Verdict;
 import java.time.Duration;
 
-/** Login attempts, and how they are judged. */
-public final class GuessCodec {
+/** Login attempts, and their delays. */
+public final class ThrottleCodec {
     /** The limit for the text of an address or a network. */
     private static final int ADDRESS = 45;
 
-    private GuessCodec() {}
+    private ThrottleCodec() {}
 
-    public static io.culver.proto.mailbox.v1.Guess encode(Guess guess) {
-        return io.culver.proto.mailbox.v1.Guess.newBuilder()
-                .setUser(guess.user())
-                .setAddress(guess.address())
-                .setNetwork(guess.network())
-                .setPassword(ByteString.copyFrom(guess.password().reveal()))
+    public static Guess encode(LoginAttempt attempt) {
+        return Guess.newBuilder()
+                .setUser(attempt.user())
+                .setAddress(attempt.address())
+                .setNetwork(attempt.network())
+                .setPassword(ByteString.copyFrom(attempt.password().reveal()))
                 .build();
     }
 
-    public static Guess decode(io.culver.proto.mailbox.v1.Guess message) {
-        return new Guess(
+    public static LoginAttempt decode(Guess message, GuessLimits limits) {
+        return new LoginAttempt(
                 name(message.getUser()),
                 address(message.getAddress()),
                 address(message.getNetwork()),
-                Secret.of(message.getPassword().toByteArray()));
+                Secret.of(message.getPassword().toByteArray()),
+                decode(limits));
     }
 
     /** Returns a login name or an address. Refuses longer texts, as nodes keep them in memory. */
@@ -50,8 +56,8 @@ public final class GuessCodec {
         return text;
     }
 
-    public static io.culver.proto.mailbox.v1.GuessLimits encode(GuessLimits limits) {
-        return io.culver.proto.mailbox.v1.GuessLimits.newBuilder()
+    public static GuessLimits encode(ThrottleLimits limits) {
+        return GuessLimits.newBuilder()
                 .setFirstDelayMilliseconds((int) limits.firstDelay().toMillis())
                 .setMaxDelayMilliseconds((int) limits.maxDelay().toMillis())
                 .setPerUser(limits.perUser())
@@ -59,10 +65,10 @@ public final class GuessCodec {
                 .build();
     }
 
-    public static GuessLimits decode(io.culver.proto.mailbox.v1.GuessLimits message) {
+    public static ThrottleLimits decode(GuessLimits message) {
         return Malformed.unless(
                 () ->
-                        new GuessLimits(
+                        new ThrottleLimits(
                                 Duration.ofMillis(message.getFirstDelayMilliseconds()),
                                 Duration.ofMillis(message.getMaxDelayMilliseconds()),
                                 message.getPerUser(),
@@ -70,22 +76,22 @@ public final class GuessCodec {
                 "The limits are out of range");
     }
 
-    public static io.culver.proto.mailbox.v1.Verdict encode(Verdict verdict) {
-        return io.culver.proto.mailbox.v1.Verdict.newBuilder()
-                .setRejected(verdict.isRejected())
-                .setDelayMilliseconds((int) verdict.delay().toMillis())
-                .setFamiliar(verdict.isFamiliar())
+    public static Verdict encode(LoginDelay delay) {
+        return Verdict.newBuilder()
+                .setRejected(delay.isRejected())
+                .setDelayMilliseconds((int) delay.time().toMillis())
+                .setFamiliar(delay.skipsAddress())
                 .build();
     }
 
-    public static Verdict decode(io.culver.proto.mailbox.v1.Verdict message) {
-        return new Verdict(
+    public static LoginDelay decode(Verdict message) {
+        return new LoginDelay(
                 message.getRejected(),
                 Duration.ofMillis(message.getDelayMilliseconds()),
                 message.getFamiliar());
     }
 
-    public static EndAttemptRequest.Outcome encode(Guess.Outcome outcome) {
+    public static EndAttemptRequest.Outcome encode(Outcome outcome) {
         return switch (outcome) {
             case RIGHT -> EndAttemptRequest.Outcome.RIGHT;
             case WRONG -> EndAttemptRequest.Outcome.WRONG;
@@ -93,26 +99,26 @@ public final class GuessCodec {
         };
     }
 
-    public static Guess.Outcome decode(EndAttemptRequest.Outcome message) {
+    public static Outcome decode(EndAttemptRequest.Outcome message) {
         return switch (message) {
-            case RIGHT -> Guess.Outcome.RIGHT;
-            case WRONG -> Guess.Outcome.WRONG;
-            case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Guess.Outcome.UNCHECKED;
+            case RIGHT -> Outcome.RIGHT;
+            case WRONG -> Outcome.WRONG;
+            case OUTCOME_UNSPECIFIED, UNRECOGNIZED -> Outcome.UNCHECKED;
         };
     }
 
-    public static io.culver.proto.mailbox.v1.HeldLogins encode(HeldLogins held) {
-        return io.culver.proto.mailbox.v1.HeldLogins.newBuilder()
-                .setName(held.name())
-                .setWrongPasswords(held.wrongPasswords())
-                .addAllAddresses(held.addresses())
-                .setAddressCount(held.addressCount())
-                .setDelayMilliseconds((int) held.delay().toMillis())
+    public static HeldLogins encode(DelayedLogins delayed) {
+        return HeldLogins.newBuilder()
+                .setName(delayed.name())
+                .setWrongPasswords(delayed.wrongPasswords())
+                .addAllAddresses(delayed.addresses())
+                .setAddressCount(delayed.addressCount())
+                .setDelayMilliseconds((int) delayed.delay().toMillis())
                 .build();
     }
 
-    public static HeldLogins decode(io.culver.proto.mailbox.v1.HeldLogins message) {
-        return new HeldLogins(
+    public static DelayedLogins decode(HeldLogins message) {
+        return new DelayedLogins(
                 message.getName(),
                 message.getWrongPasswords(),
                 message.getAddressesList(),

@@ -1,4 +1,4 @@
-package io.culver.model.admission;
+package io.culver.model.login;
 
 import java.time.Duration;
 
@@ -12,11 +12,11 @@ import java.time.Duration;
  *     guessed repeatedly
  * @param perAddress wrong passwords a minute from one address, for users who are new there
  */
-public record GuessLimits(Duration firstDelay, Duration maxDelay, int perUser, int perAddress) {
-    public static final GuessLimits STANDARD =
-            new GuessLimits(Duration.ofSeconds(2), Duration.ofSeconds(15), 1, 20);
+public record ThrottleLimits(Duration firstDelay, Duration maxDelay, int perUser, int perAddress) {
+    public static final ThrottleLimits STANDARD =
+            new ThrottleLimits(Duration.ofSeconds(2), Duration.ofSeconds(15), 1, 20);
 
-    public GuessLimits {
+    public ThrottleLimits {
         if (firstDelay.isNegative() || maxDelay.isNegative()) {
             throw new IllegalArgumentException("a delay must not be negative");
         }
@@ -26,12 +26,17 @@ public record GuessLimits(Duration firstDelay, Duration maxDelay, int perUser, i
     }
 
     /** The same limits for an address from which this many further users log in. */
-    public GuessLimits withUsers(int further) {
-        return new GuessLimits(firstDelay, maxDelay, perUser, perAddress + further);
+    public ThrottleLimits withUsers(int further) {
+        return new ThrottleLimits(firstDelay, maxDelay, perUser, perAddress + further);
+    }
+
+    /** Whether an attempt is rejected instead of waiting this long. */
+    public boolean rejects(Duration delay) {
+        return delay.compareTo(maxDelay) > 0;
     }
 
     /** The delay after this many wrong passwords. The first is free: it may be a typing error. */
-    Duration delayAfter(int wrongPasswords) {
+    public Duration delayAfter(int wrongPasswords) {
         Duration delay = wrongPasswords < 2 ? Duration.ZERO : firstDelay;
         for (int i = 2; i < wrongPasswords && delay.compareTo(maxDelay) < 0; i++) {
             delay = delay.multipliedBy(2);

@@ -1,4 +1,4 @@
-package io.culver.model.admission;
+package io.culver.accounts.throttle;
 
 import java.time.Clock;
 import java.time.Duration;
@@ -30,7 +30,7 @@ final class RecentMap<K, V> {
                 .map(Entry::value);
     }
 
-    /** Puts a value, or renews the one that is there. */
+    /** Puts a value, or renews the existing one. */
     void put(K key, V value) {
         entries.putLast(key, new Entry<>(value, clock.millis()));
         Iterator<Entry<V>> oldest = entries.values().iterator();
@@ -40,7 +40,7 @@ final class RecentMap<K, V> {
         }
     }
 
-    /** Returns whether it was there. */
+    /** Removes the entry of a key; returns whether there was one. */
     boolean remove(K key) {
         return entries.remove(key) != null;
     }
@@ -50,8 +50,8 @@ final class RecentMap<K, V> {
         return entries.keySet().removeIf(condition);
     }
 
-    /** A copy. */
-    Map<K, V> all() {
+    /** A copy of the entries that have not expired. */
+    Map<K, V> toMap() {
         Map<K, V> all = new HashMap<>();
         entries.forEach((key, entry) -> {
             if (!isExpired(entry)) {

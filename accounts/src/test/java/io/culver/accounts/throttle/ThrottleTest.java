@@ -1,14 +1,16 @@
-package io.culver.imap.admission;
+package io.culver.accounts.throttle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.model.admission.GuessLimits;
-import io.culver.model.admission.GuessMemory;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
 import io.culver.testkit.ManualClock;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -18,39 +20,43 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Delays before a password is checked. */
-class LoginDelaysTest {
+class ThrottleTest {
 
     private static final String CLIENT = "192.0.2.1";
-    private static final GuessLimits LIMITS = GuessLimits.STANDARD;
+    private static final ThrottleLimits LIMITS = ThrottleLimits.STANDARD;
 
     private final ManualClock clock = new ManualClock();
-    private final AddressUsers users = new AddressUsers(clock);
-    private final LoginDelays delays =
-            new LoginDelays(new GuessMemory(clock, new SecureRandom()), LIMITS, users);
+    private final Throttle throttle =
+            new Throttle(ThrottlePeers.NONE, clock, new SecureRandom(), new SimpleMeterRegistry());
 
-    private LoginAttempt begin(String address, String user, String password) {
-        return delays.begin(InetAddress.ofLiteral(address), user, Secret.of(password));
+    private static LoginAttempt attempt(String address, String user, String password) {
+        return LoginAttempt.of(user, InetAddress.ofLiteral(address), Secret.of(password), LIMITS);
+    }
+
+    private LoginDelay begin(String address, String user, String password) {
+        return throttle.begin(attempt(address, user, password));
+    }
+
+    private LoginDelay run(LoginAttempt attempt, Outcome outcome) {
+        LoginDelay delay = throttle.begin(attempt);
+        if (!delay.isRejected()) {
+            throttle.end(attempt, outcome);
+        }
+        return delay;
     }
 
     private long fail(String address, String user, String password) {
-        LoginAttempt attempt = begin(address, user, password);
-        attempt.failed();
-        attempt.end();
-        return attempt.delay().toSeconds();
+        return run(attempt(address, user, password), Outcome.WRONG).time().toSeconds();
     }
 
     private void logIn(String address, String user) {
-        LoginAttempt attempt = begin(address, user, "right");
-        assertFalse(attempt.isRejected());
-        attempt.succeeded();
-        attempt.end();
+        assertFalse(run(attempt(address, user, "right"), Outcome.RIGHT).isRejected());
     }
 
     private long delayFor(String address, String user) {
-        LoginAttempt attempt = begin(address, user, "right");
-        attempt.end();
-        assertFalse(attempt.isRejected());
-        return attempt.delay().toSeconds();
+        LoginDelay delay = run(attempt(address, user, "right"), Outcome.UNCHECKED);
+        assertFalse(delay.isRejected());
+        return delay.time().toSeconds();
     }
 
     /** The first one may be a typing error, or the old password of another device. */
@@ -109,10 +115,7 @@ class LoginDelaysTest {
     void limitsHowFastAWrongPasswordIsRepeated() {
         int checked = 0;
         for (int i = 0; i < 1_000; i++) {
-            LoginAttempt attempt = begin(CLIENT, "alice", "old");
-            checked += attempt.isRejected() ? 0 : 1;
-            attempt.failed();
-            attempt.end();
+            checked += run(attempt(CLIENT, "alice", "old"), Outcome.WRONG).isRejected() ? 0 : 1;
         }
         assertEquals(17, checked, "8 at once, then one every 2 seconds for 15 seconds");
     }
@@ -122,10 +125,8 @@ class LoginDelaysTest {
     void takesNoOtherPasswordForARepeatedOne() {
         int checked = 0;
         for (int i = 0; i < 50_000; i++) {
-            LoginAttempt attempt = begin(CLIENT, "alice", "guess " + i);
-            checked += attempt.isRejected() ? 0 : 1;
-            attempt.failed();
-            attempt.end();
+            checked +=
+                    run(attempt(CLIENT, "alice", "guess " + i), Outcome.WRONG).isRejected() ? 0 : 1;
         }
         assertEquals(25, checked, "5 of this client, and 20 of all");
     }
@@ -133,25 +134,27 @@ class LoginDelaysTest {
     /** A client guesses on many connections at once. */
     @Test
     void countsAttemptsInProgress() {
-        List<LoginAttempt> inProgress =
+        List<LoginDelay> inProgress =
                 IntStream.range(0, 200)
                         .mapToObj(i -> begin(CLIENT, "alice", "guess " + i))
-                        .filter(attempt -> !attempt.isRejected())
+                        .filter(delay -> !delay.isRejected())
                         .toList();
         assertEquals(
                 List.of(0L, 0L, 0L, 0L, 0L, 0L, 0L, 2L, 4L, 8L),
-                inProgress.stream().map(each -> each.delay().toSeconds()).toList());
-        inProgress.forEach(LoginAttempt::end);
+                inProgress.stream().map(each -> each.time().toSeconds()).toList());
+        IntStream.range(0, inProgress.size())
+                .forEach(i ->
+                        throttle.end(attempt(CLIENT, "alice", "guess " + i), Outcome.UNCHECKED));
         assertEquals(0, delayFor(CLIENT, "alice"), "none of them was checked");
     }
 
     /** A mail program that reconnects opens several connections with the same password. */
     @Test
     void countsTheSamePasswordInProgressOnce() {
-        List<LoginAttempt> inProgress =
+        List<LoginDelay> inProgress =
                 IntStream.range(0, 200).mapToObj(i -> begin(CLIENT, "alice", "right")).toList();
-        assertTrue(inProgress.stream().allMatch(each -> each.delay().isZero()));
-        assertFalse(inProgress.stream().anyMatch(LoginAttempt::isRejected));
+        assertTrue(inProgress.stream().allMatch(each -> each.time().isZero()));
+        assertFalse(inProgress.stream().anyMatch(LoginDelay::isRejected));
     }
 
     /** A guess that has to wait is not checked earlier if it is made twice. */
@@ -160,9 +163,9 @@ class LoginDelaysTest {
         for (int i = 0; i < 6; i++) {
             var _ = fail(CLIENT, "alice", "guess " + i);
         }
-        assertEquals(15, begin(CLIENT, "alice", "next").delay().toSeconds());
+        assertEquals(15, begin(CLIENT, "alice", "next").time().toSeconds());
         clock.advance(Duration.ofSeconds(5));
-        assertEquals(10, begin(CLIENT, "alice", "next").delay().toSeconds());
+        assertEquals(10, begin(CLIENT, "alice", "next").time().toSeconds());
     }
 
     /** One client tries many users. */
@@ -171,10 +174,8 @@ class LoginDelaysTest {
         logIn(CLIENT, "alice");
         int checked = 0;
         for (int i = 0; i < 10_000; i++) {
-            LoginAttempt attempt = begin(CLIENT, "user" + i, "123456");
-            checked += attempt.isRejected() ? 0 : 1;
-            attempt.failed();
-            attempt.end();
+            checked +=
+                    run(attempt(CLIENT, "user" + i, "123456"), Outcome.WRONG).isRejected() ? 0 : 1;
         }
         assertEquals(LIMITS.perAddress() + 5, checked, "and what is allowed in 15 seconds");
         assertTrue(begin(CLIENT, "bob", "right").isRejected());
@@ -199,8 +200,5 @@ class LoginDelaysTest {
         assertEquals(0, fail(CLIENT, "", "guess"));
         assertEquals(0, fail(CLIENT, "x".repeat(10_000), "guess 2"));
         assertEquals(2, fail(CLIENT, "a\r\nb", "guess 3"));
-        assertEquals(0, users.besidesOne(InetAddress.ofLiteral(CLIENT)));
-        users.loggedIn(InetAddress.ofLiteral(CLIENT), new LoginName("alice"));
-        assertEquals(0, users.besidesOne(InetAddress.ofLiteral(CLIENT)));
     }
 }

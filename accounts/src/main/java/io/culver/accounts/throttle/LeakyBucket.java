@@ -1,9 +1,9 @@
-package io.culver.model.admission;
+package io.culver.accounts.throttle;
 
 import java.time.Duration;
 
 /** Counts wrong passwords, and forgets them at a constant rate. */
-final class Debt {
+final class LeakyBucket {
     private double count;
     private long countedAt;
     private int total;
@@ -20,8 +20,8 @@ final class Debt {
     }
 
     /** The time until another wrong password is allowed. */
-    Duration delay(int perMinute, int atOnce, long now) {
-        double tooMany = left(perMinute, now) + 1 - atOnce;
+    Duration delay(int perMinute, int burst, long now) {
+        double tooMany = left(perMinute, now) + 1 - burst;
         long millis = (long) Math.ceil(tooMany * Duration.ofMinutes(1).toMillis() / perMinute);
         return Duration.ofMillis(Math.max(0, millis));
     }

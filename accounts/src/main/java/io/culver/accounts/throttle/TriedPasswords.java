@@ -1,6 +1,8 @@
-package io.culver.model.admission;
+package io.culver.accounts.throttle;
 
-import io.culver.model.admission.Guess.Outcome;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,21 +14,21 @@ import java.util.Optional;
  */
 final class TriedPasswords {
     /** Wrong passwords that are remembered; by default, fewer already lead to the longest delay. */
-    private static final int REMEMBERED = 10;
+    private static final int MAX_WRONG = 10;
 
     /**
      * Attempts in progress that are not taken for guesses: mail programs open several connections
      * at once, and proofs by SCRAM differ even if the password is the same.
      */
-    private static final int AT_ONCE = 5;
+    private static final int FREE_ATTEMPTS = 5;
 
     /** Attempts in progress beyond which others are rejected. */
-    private static final int MOST_AT_ONCE = 10;
+    private static final int MAX_ATTEMPTS = 10;
 
     /** How long a wrong password delays others. */
     private static final Duration DELAYING = Duration.ofMinutes(10);
 
-    /** After this time, a front end has certainly ended an attempt, or has been lost. */
+    /** After this time, an attempt has certainly ended, or its front end is lost. */
     private static final Duration LONGEST_CHECK = Duration.ofMinutes(2);
 
     private final List<Tried> all = new ArrayList<>(1); // oldest first
@@ -36,16 +38,16 @@ final class TriedPasswords {
         private boolean isWrong;
         private int inProgress;
         private long triedAt;
-        private long checkedAt;
+        private long mayCheckAt;
 
-        Tried(long password, long triedAt, long checkedAt) {
+        Tried(long password, long triedAt, long mayCheckAt) {
             this.password = password;
             this.triedAt = triedAt;
-            this.checkedAt = checkedAt;
+            this.mayCheckAt = mayCheckAt;
         }
 
         boolean isInProgress(long now) {
-            return !isWrong && inProgress > 0 && now - checkedAt < LONGEST_CHECK.toMillis();
+            return !isWrong && inProgress > 0 && now - mayCheckAt < LONGEST_CHECK.toMillis();
         }
     }
 
@@ -70,56 +72,56 @@ final class TriedPasswords {
     }
 
     /** How long the next password has to wait. */
-    Duration delay(GuessLimits limits, long now) {
+    Duration delay(ThrottleLimits limits, long now) {
         long recent = now - DELAYING.toMillis();
         long wrong = all.stream().filter(it -> it.isWrong && it.triedAt >= recent).count();
-        return limits.delayAfter((int) wrong + Math.max(0, inProgress(now) - AT_ONCE));
+        return limits.delayAfter((int) wrong + Math.max(0, inProgress(now) - FREE_ATTEMPTS));
     }
 
     void expire(long before) {
         all.removeIf(tried -> tried.triedAt < before);
     }
 
-    Verdict begin(long password, GuessLimits limits, boolean isFamiliar, long now) {
+    LoginDelay begin(long password, ThrottleLimits limits, boolean isKnown, long now) {
         Optional<Tried> same = find(password);
         if (same.isPresent()) {
             return same.get().isWrong
                     ? repeat(same.get(), limits, now)
-                    : join(same.get(), isFamiliar, now);
+                    : join(same.get(), isKnown, now);
         }
-        if (inProgress(now) >= MOST_AT_ONCE) {
-            return Verdict.REJECTED;
+        if (inProgress(now) >= MAX_ATTEMPTS) {
+            return LoginDelay.REJECTED;
         }
         Duration delay = delay(limits, now);
         var tried = new Tried(password, now, now + delay.toMillis());
         tried.inProgress = 1;
         all.add(tried);
-        return Verdict.after(delay, isFamiliar);
+        return LoginDelay.of(delay, isKnown);
     }
 
     /**
      * A device repeats a wrong password, from which nobody learns anything. Only many in a short
      * time are delayed, as each check takes processor time.
      */
-    private static Verdict repeat(Tried wrong, GuessLimits limits, long now) {
+    private static LoginDelay repeat(Tried wrong, ThrottleLimits limits, long now) {
         long max = limits.maxDelay().toMillis();
-        long delay = Math.max(0, wrong.checkedAt - max - now);
+        long delay = Math.max(0, wrong.mayCheckAt - max - now);
         if (delay > max) {
-            return Verdict.REJECTED;
+            return LoginDelay.REJECTED;
         }
-        wrong.checkedAt = Math.max(now, wrong.checkedAt) + limits.firstDelay().toMillis();
+        wrong.mayCheckAt = Math.max(now, wrong.mayCheckAt) + limits.firstDelay().toMillis();
         wrong.triedAt = now;
         wrong.inProgress++;
-        return Verdict.after(Duration.ofMillis(delay), true);
+        return LoginDelay.of(Duration.ofMillis(delay), true);
     }
 
     /** A mail program opens several connections at once: all wait for as long as the first. */
-    private static Verdict join(Tried same, boolean isFamiliar, long now) {
+    private static LoginDelay join(Tried same, boolean isKnown, long now) {
         same.inProgress++;
-        return Verdict.after(Duration.ofMillis(Math.max(0, same.checkedAt - now)), isFamiliar);
+        return LoginDelay.of(Duration.ofMillis(Math.max(0, same.mayCheckAt - now)), isKnown);
     }
 
-    /** Returns whether it is a wrong password that was not known to be wrong. */
+    /** Returns true for a new wrong password. */
     boolean end(long password, Outcome outcome, long now) {
         Tried tried = find(password).orElseGet(() -> new Tried(password, now, now));
         boolean isNew = outcome == Outcome.WRONG && !tried.isWrong;
@@ -128,9 +130,9 @@ final class TriedPasswords {
             all.remove(tried);
             tried.isWrong = true;
             tried.triedAt = now;
-            tried.checkedAt = now;
+            tried.mayCheckAt = now;
             all.add(tried);
-            if (all.size() > REMEMBERED) {
+            if (all.size() > MAX_WRONG) {
                 all.removeFirst();
             }
         } else if (!tried.isWrong && tried.inProgress == 0) {

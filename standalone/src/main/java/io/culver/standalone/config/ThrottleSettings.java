@@ -2,14 +2,14 @@ package io.culver.standalone.config;
 
 import static io.culver.standalone.config.NumberRange.atLeast;
 
-import io.culver.model.admission.GuessLimits;
+import io.culver.model.login.ThrottleLimits;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
 /** What happens to clients that send wrong passwords. */
 @Singleton
-public record GuessSettings(
+public record ThrottleSettings(
         @Property(name = "culver.limits.login-delay") Duration delay,
         @Property(name = "culver.limits.login-delay-max") Duration delayMax,
         @Property(name = "culver.limits.guesses-per-user") int perUser,
@@ -22,8 +22,8 @@ public record GuessSettings(
      *
      * @throws ConfigurationException if a value is out of range
      */
-    public GuessLimits limits() {
-        return new GuessLimits(
+    public ThrottleLimits limits() {
+        return new ThrottleLimits(
                 checked("culver.limits.login-delay", delay),
                 checked("culver.limits.login-delay-max", delayMax),
                 atLeast(1, "culver.limits.guesses-per-user", perUser),

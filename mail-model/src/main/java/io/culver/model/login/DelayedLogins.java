@@ -1,10 +1,10 @@
-package io.culver.model.admission;
+package io.culver.model.login;
 
 import java.time.Duration;
 import java.util.List;
 
 /**
- * A user or an address whose login attempts are held back.
+ * A user or an address whose logins must wait.
  *
  * @param name the login name or the address
  * @param wrongPasswords for a user: at most 10 from each address; for an address: all, until a day
@@ -14,20 +14,20 @@ import java.util.List;
  * @param addressCount for a user: the number of all such addresses
  * @param delay how long the next attempt has to wait
  */
-public record HeldLogins(
+public record DelayedLogins(
         String name, int wrongPasswords, List<String> addresses, int addressCount, Duration delay) {
-    static final int ADDRESSES = 10;
+    public static final int ADDRESSES = 10;
 
-    public HeldLogins {
+    public DelayedLogins {
         addresses = List.copyOf(addresses);
     }
 
-    /** Lists and releases what is held back. */
+    /** The users and addresses that one node delays. */
     public interface Register {
         /** The maximum length of a list; it has the entries with the most wrong passwords. */
         int MAX = 1_000;
 
-        List<HeldLogins> held();
+        List<DelayedLogins> list();
 
         /**
          * Forgets the wrong passwords of a user or an address.

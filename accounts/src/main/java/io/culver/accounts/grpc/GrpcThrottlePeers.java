@@ -1,0 +1,117 @@
+package io.culver.accounts.grpc;
+
+import io.culver.accounts.throttle.AddressCounts;
+import io.culver.accounts.throttle.ThrottlePeers;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.login.DelayedLogins;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.ThrottleLimits;
+import io.culver.proto.ThrottleCodec;
+import io.culver.proto.mailbox.v1.AddStrangerRequest;
+import io.culver.proto.mailbox.v1.AdmissionGrpc;
+import io.culver.proto.mailbox.v1.JudgeStrangerRequest;
+import io.culver.proto.mailbox.v1.ListHeldRequest;
+import io.culver.proto.mailbox.v1.ReleaseRequest;
+import io.culver.proto.routing.Nodes;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The counts of the other nodes, by the service {@code Admission}. */
+public final class GrpcThrottlePeers implements ThrottlePeers {
+    /** A login waits for such a call. */
+    private static final Duration LOGIN_CALL = Duration.ofSeconds(1);
+
+    /** An operator's command waits for such a call. */
+    private static final Duration OPERATOR_CALL = Duration.ofSeconds(2);
+
+    private final Nodes nodes;
+    private final Predicate<String> isThisNode;
+
+    public GrpcThrottlePeers(Nodes nodes, Predicate<String> isThisNode) {
+        this.nodes = nodes;
+        this.isThisNode = isThisNode;
+    }
+
+    @Override
+    public Optional<AddressCounts> ofAddress(String address) {
+        return nodes.ring().nodeOfKey(address).filter(isThisNode.negate()).map(this::peer);
+    }
+
+    @Override
+    public List<DelayedLogins.Register> all() {
+        return nodes.ring().ready().stream()
+                .filter(isThisNode.negate())
+                .<DelayedLogins.Register>map(this::peer)
+                .toList();
+    }
+
+    private Peer peer(String node) {
+        return new Peer(nodes.at(node));
+    }
+
+    private record Peer(Channel node) implements AddressCounts, DelayedLogins.Register {
+        @Override
+        public LoginDelay delay(String address, ThrottleLimits limits) {
+            var request =
+                    JudgeStrangerRequest.newBuilder()
+                            .setAddress(address)
+                            .setLimits(ThrottleCodec.encode(limits))
+                            .build();
+            try {
+                return ThrottleCodec.decode(within(LOGIN_CALL).judgeAddress(request).getVerdict());
+            } catch (StatusRuntimeException e) {
+                boolean isEarlier = e.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
+                throw isEarlier ? new EarlierNodeException() : unavailable(e);
+            }
+        }
+
+        @Override
+        public void add(String address, ThrottleLimits limits) {
+            var request =
+                    AddStrangerRequest.newBuilder()
+                            .setAddress(address)
+                            .setLimits(ThrottleCodec.encode(limits))
+                            .build();
+            try {
+                var _ = within(LOGIN_CALL).addToAddress(request);
+            } catch (StatusRuntimeException e) {
+                throw unavailable(e);
+            }
+        }
+
+        @Override
+        public List<DelayedLogins> list() {
+            try {
+                var response = within(OPERATOR_CALL).listHeld(ListHeldRequest.getDefaultInstance());
+                return response.getHeldList().stream().map(ThrottleCodec::decode).toList();
+            } catch (StatusRuntimeException e) {
+                throw unavailable(e);
+            }
+        }
+
+        @Override
+        public boolean release(String name) {
+            var request = ReleaseRequest.newBuilder().setName(name).build();
+            try {
+                return within(OPERATOR_CALL).release(request).getReleased();
+            } catch (StatusRuntimeException e) {
+                throw unavailable(e);
+            }
+        }
+
+        private AdmissionGrpc.AdmissionBlockingStub within(Duration time) {
+            return AdmissionGrpc.newBlockingStub(node).withDeadlineAfter(time);
+        }
+
+        private static MailException unavailable(StatusRuntimeException failure) {
+            String reason = "The node cannot be asked: " + failure.getStatus().getCode();
+            return new MailException(MailError.UNAVAILABLE, reason);
+        }
+    }
+}

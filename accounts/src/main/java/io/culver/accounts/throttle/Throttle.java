@@ -1,0 +1,110 @@
+package io.culver.accounts.throttle;
+
+import io.culver.model.MailException;
+import io.culver.model.login.DelayedLogins;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginAttempt.Outcome;
+import io.culver.model.login.LoginDelay;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Clock;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Delays or rejects logins after wrong passwords. Unusually many attempts in progress count as
+ * wrong, so that guessing in parallel does not help. Thread-safe.
+ */
+public final class Throttle implements DelayedLogins.Register {
+    private final FailedLogins users;
+    private final AddressLimit addresses;
+    private final ThrottlePeers peers;
+    private final Counter unshared;
+
+    /**
+     * @param random must be cryptographically secure
+     */
+    public Throttle(
+            ThrottlePeers peers, Clock clock, RandomGenerator random, MeterRegistry meters) {
+        this.users = new FailedLogins(clock, random);
+        this.addresses = new AddressLimit(clock);
+        this.peers = peers;
+        this.unshared = meters.counter("culver_unshared_guesses_total");
+        Gauge.builder("culver_held_logins", this, it -> it.list().size()).register(meters);
+    }
+
+    /**
+     * Begins an attempt, which must be ended unless it is rejected.
+     *
+     * @throws ThrottlePeers.EarlierNodeException if the address cannot be counted from here; the
+     *     attempt has not begun then
+     */
+    public LoginDelay begin(LoginAttempt attempt) {
+        LoginDelay ofUser = users.begin(attempt);
+        if (ofUser.isRejected() || ofUser.skipsAddress()) {
+            return ofUser;
+        }
+        LoginDelay ofAddress = LoginDelay.REJECTED; // unless the call returns
+        try {
+            ofAddress = atAddress(attempt, it -> it.delay(attempt.address(), attempt.limits()));
+            return ofUser.max(ofAddress);
+        } finally {
+            if (ofAddress.isRejected()) {
+                end(attempt, Outcome.UNCHECKED);
+            }
+        }
+    }
+
+    /** Ends an attempt, and counts a wrong password. */
+    public void end(LoginAttempt attempt, Outcome outcome) {
+        if (users.end(attempt, outcome)) {
+            var _ =
+                    atAddress(
+                            attempt,
+                            it -> {
+                                it.add(attempt.address(), attempt.limits());
+                                return true;
+                            });
+        }
+    }
+
+    /** While the node of an address does not respond, this one counts, so that logins continue. */
+    private <T> T atAddress(LoginAttempt attempt, Function<AddressCounts, T> step) {
+        try {
+            return step.apply(peers.ofAddress(attempt.address()).orElse(addresses));
+        } catch (MailException unavailable) {
+            unshared.increment();
+            return step.apply(addresses);
+        }
+    }
+
+    /** The counts of this node's users. */
+    public FailedLogins users() {
+        return users;
+    }
+
+    /** The counts of this node's addresses. */
+    public AddressCounts addresses() {
+        return addresses;
+    }
+
+    @Override
+    public List<DelayedLogins> list() {
+        return Stream.concat(users.list().stream(), addresses.list(users.latestLimits()).stream())
+                .filter(each -> each.delay().isPositive())
+                .sorted(Comparator.comparingInt(DelayedLogins::wrongPasswords).reversed())
+                .limit(MAX)
+                .toList();
+    }
+
+    @Override
+    public boolean release(String name) {
+        boolean isUser = users.release(name);
+        boolean isAddress = addresses.release(name);
+        return isUser || isAddress;
+    }
+}

@@ -1,0 +1,145 @@
+package io.culver.imap.grpc;
+
+import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.imap.admission.AdmissionConfig;
+import io.culver.imap.host.CulverHost;
+import io.culver.imap.limits.Timeouts;
+import io.culver.model.login.ThrottleLimits;
+import io.culver.proto.mailbox.v1.AdmissionGrpc;
+import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.testkit.imap.ImapClient;
+import io.grpc.Status;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The calls of a login, with nodes of this version and with those that lack some calls. */
+class LoginCallsTest {
+    private static final Duration SHORT = Duration.ofMillis(10);
+    private static final Duration ENDLESS = Duration.ofHours(1);
+    private static final String FAILED = "NO [AUTHENTICATIONFAILED] Authentication failed";
+
+    enum Node {
+        CURRENT,
+        /** As commit 6afb5745. */
+        WITHOUT_LOG_IN,
+        /** As commit 2f6b57b. */
+        WITHOUT_ADMISSION
+    }
+
+    /** A server that trusts nobody. */
+    private static CulverHost host(Node node, Duration delay, int perAddress) {
+        var limits = new ThrottleLimits(delay, delay, 1, perAddress);
+        var admission =
+                new AdmissionConfig(List.of(), 1_000, 100, 100, 100, 100, 100, 1, delay, limits);
+        var host = new CulverHost(Optional.empty(), admission, Timeouts.STANDARD);
+        host.newAccount();
+        if (node != Node.CURRENT) {
+            host.node().refuse(DirectoryGrpc.getLogInMethod(), Status.UNIMPLEMENTED);
+        }
+        if (node == Node.WITHOUT_ADMISSION) {
+            AdmissionGrpc.getServiceDescriptor()
+                    .getMethods()
+                    .forEach(method -> host.node().refuse(method, Status.UNIMPLEMENTED));
+        }
+        return host;
+    }
+
+    private static String logIn(CulverHost host, String user, String password) {
+        try (ImapClient client = host.connect()) {
+            var _ = client.read();
+            return client.login(user, password).status();
+        }
+    }
+
+    private static void assertAccepted(CulverHost host) {
+        String status = logIn(host, host.login(), CulverHost.PASSWORD);
+        assertTrue(status.startsWith("OK"), status);
+    }
+
+    private static void failTwice(CulverHost host) {
+        assertEquals(FAILED, logIn(host, host.login(), "wrong"));
+        assertEquals(FAILED, logIn(host, host.login(), "")); // the front end knows that it is wrong
+        assertEquals(0, host.hits("login-delay"));
+    }
+
+    private static Map<String, Long> calls(CulverHost host) {
+        Map<String, Long> calls = new HashMap<>(host.calls(DirectoryGrpc.SERVICE_NAME));
+        calls.putAll(host.calls(AdmissionGrpc.SERVICE_NAME));
+        calls.keySet().removeAll(List.of("Renew", "AccountIds")); // they run in the background
+        return calls;
+    }
+
+    @Test
+    void aLoginIsOneCallAndOneMoreAfterADelay() {
+        try (CulverHost host = host(Node.CURRENT, SHORT, 1_000)) {
+            assertEquals(FAILED, logIn(host, "nobody", "wrong"));
+            assertEquals(Map.of("LogIn", 1L), calls(host), "an unknown user");
+            assertAccepted(host);
+            assertEquals(Map.of("LogIn", 2L), calls(host), "a new device");
+            assertAccepted(host);
+            assertEquals(Map.of("LogIn", 3L), calls(host), "a known device");
+            failTwice(host);
+            assertEquals(Map.of("LogIn", 5L), calls(host));
+            assertAccepted(host);
+            assertEquals(Map.of("LogIn", 7L), calls(host));
+            assertEquals(1, host.hits("login-delay"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wrongPasswordsDelayUntilTheRightOne(Node node) {
+        try (CulverHost host = host(node, SHORT, 1_000)) {
+            failTwice(host);
+            assertEquals(FAILED, logIn(host, host.login(), "third"));
+            assertEquals(1, host.hits("login-delay"));
+            assertAccepted(host);
+            assertEquals(2, host.hits("login-delay"));
+            if (node == Node.WITHOUT_LOG_IN) { // the success is reported in the background
+                eventually(() -> host.answered(AdmissionGrpc.getEndAttemptMethod()) == 4);
+            }
+            assertAccepted(host);
+            assertEquals(2, host.hits("login-delay"));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theDelayComesBeforeTheCheck(Node node) {
+        try (CulverHost host = host(node, ENDLESS, 1_000);
+                ImapClient client = host.connect()) {
+            failTwice(host);
+            long hashes = host.hashes();
+            var _ = client.read();
+            client.sendLine("a LOGIN " + host.login() + " \"" + CulverHost.PASSWORD + '"');
+            eventually(() -> host.results("login", "postponed") == 1);
+            assertEquals(hashes, host.hashes());
+            assertTrue(hashes > 0);
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAddressThatGuessesIsRejectedExceptForItsKnownUsers(Node node) {
+        try (CulverHost host = host(node, Duration.ZERO, 1)) {
+            assertAccepted(host);
+            if (node == Node.WITHOUT_LOG_IN) {
+                eventually(() -> host.answered(AdmissionGrpc.getEndAttemptMethod()) == 1);
+            }
+            assertEquals(FAILED, logIn(host, "first", "123456"));
+            assertEquals(
+                    "NO [UNAVAILABLE] Too many login attempts; try again later",
+                    logIn(host, "second", "123456"));
+            assertAccepted(host);
+        }
+    }
+}
