@@ -3,6 +3,7 @@ package io.culver.mailbox;
 import io.culver.mailbox.grpc.AdministrationLog;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.MetricsInterceptor;
+import io.culver.mailbox.grpc.OriginInterceptor;
 import io.culver.mailbox.grpc.TokenInterceptor;
 import io.culver.proto.ErrorInterceptor;
 import io.culver.proto.log.ReceivedFacts;
@@ -78,6 +79,8 @@ final class GuardedServices {
     private Stream<ServerServiceDefinition> guarded(
             Stream<BindableService> unguarded, TokenInterceptor gate) {
         return unguarded
+                .map(service ->
+                        ServerInterceptors.intercept(service, OriginInterceptor.OF_OPERATORS))
                 .map(service -> ServerInterceptors.intercept(service, interceptors))
                 .map(service -> ServerInterceptors.intercept(service, gate));
     }

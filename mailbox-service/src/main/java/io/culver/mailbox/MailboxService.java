@@ -8,6 +8,7 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.GrantCheck;
 import io.culver.mailbox.grpc.IndexesGrpcService;
 import io.culver.mailbox.grpc.MisroutedCalls;
+import io.culver.mailbox.grpc.OriginInterceptor;
 import io.culver.mailbox.grpc.SearchAdministrationGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.grpc.SweepingGrpcService;
@@ -125,6 +126,7 @@ public final class MailboxService implements AutoCloseable {
                 List.of(
                         new WorkInterceptor(workload),
                         new MisroutedCalls(peers, meters),
+                        new OriginInterceptor(accounts.grants()),
                         new GrantCheck(accounts.grants(), clock, meters));
         services = new GuardedServices(forNodes, forOperators, checks, meters);
     }

@@ -93,7 +93,7 @@ public final class Grants {
      * had to end, whose credential has expired, or whose token is no longer valid.
      */
     public List<Optional<Renewed>> renew(List<Octets> tokens, String frontEnd) {
-        List<Optional<Grant>> grants = tokens.stream().map(it -> renewable(it, frontEnd)).toList();
+        List<Optional<Grant>> grants = tokens.stream().map(it -> read(it, frontEnd)).toList();
         Map<Grant, SessionEnds.Read> reads =
                 sessionEnds.newerThan(grants.stream().flatMap(Optional::stream).toList());
         return grants.stream()
@@ -118,7 +118,12 @@ public final class Grants {
         return new Reminders(keys);
     }
 
-    private Optional<Grant> renewable(Octets token, String frontEnd) {
+    /**
+     * What a token says; empty unless it is valid for this front end.
+     *
+     * @param frontEnd the name in its certificate; if that is empty, nothing is checked
+     */
+    public Optional<Grant> read(Octets token, String frontEnd) {
         try {
             return Optional.of(frontEnd.isEmpty() ? decode(token) : check(token, frontEnd));
         } catch (MailException invalid) {

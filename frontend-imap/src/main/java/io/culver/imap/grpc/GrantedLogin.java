@@ -1,6 +1,7 @@
 package io.culver.imap.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.model.Origin;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.OpenSession;
@@ -8,6 +9,7 @@ import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.proto.mailbox.v1.Grant;
 import io.culver.proto.trust.GrantHeader;
+import io.culver.proto.trust.OriginHeader;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -20,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * One login and its current grant, which is sent with each of its calls. Nodes of earlier versions
- * give no grants, and need none.
+ * One login and its current grant, which is sent with each of its calls; changes also describe the
+ * client. Nodes of 2f6b57b give no grants, and need none.
  */
 final class GrantedLogin implements ClientInterceptor {
     private final Identity identity;
@@ -150,6 +152,10 @@ final class GrantedLogin implements ClientInterceptor {
             public void start(Listener<R> listener, Metadata headers) {
                 if (hasGrant()) {
                     headers.put(GrantHeader.KEY, token);
+                }
+                if (OriginHeader.belongsTo(method)) {
+                    var described = new Origin.Client(program, Optional.of(client.address()));
+                    OriginHeader.put(described, headers);
                 }
                 super.start(listener, headers);
             }

@@ -11,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
+import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
 import io.culver.proto.FilterCodec;
 import io.culver.proto.IdCodec;
@@ -28,13 +29,19 @@ import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.routing.Nodes;
+import io.culver.proto.trust.OriginHeader;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 /** The accounts of a mailbox service. */
 public final class GrpcMailStore implements MailStore {
+    private static final ClientInterceptor DELIVERY = OriginHeader.of(new Origin.Delivery(""));
+    private static final ClientInterceptor FILTER = OriginHeader.of(new Origin.Filter(""));
+
     private final Nodes nodes;
     private final Calls calls;
 
@@ -90,7 +97,10 @@ public final class GrpcMailStore implements MailStore {
 
     private AppendResponse append(
             AccountId account, AppendRequest.Start.Builder start, Flags flags, Content message) {
-        try (AppendCall call = calls.append(nodes.of(account), start.build())) {
+        Channel node =
+                ClientInterceptors.intercept(
+                        nodes.of(account), start.getRunsFilter() ? DELIVERY : FILTER);
+        try (AppendCall call = calls.append(node, start.build())) {
             call.begin(flags, Optional.empty(), message.size());
             message.read(call::write);
             return commit(call);
@@ -130,7 +140,8 @@ public final class GrpcMailStore implements MailStore {
     }
 
     private MailboxesGrpc.MailboxesBlockingStub mailboxes(AccountId account) {
-        return Calls.within(CallLimits.CALL, MailboxesGrpc.newBlockingStub(nodes.of(account)));
+        return Calls.within(CallLimits.CALL, MailboxesGrpc.newBlockingStub(nodes.of(account)))
+                .withInterceptors(FILTER);
     }
 
     /** Can be repeated like a call that changes nothing. */
@@ -143,6 +154,7 @@ public final class GrpcMailStore implements MailStore {
     }
 
     private FiltersGrpc.FiltersBlockingStub filters(AccountId account) {
-        return Calls.within(CallLimits.CALL, FiltersGrpc.newBlockingStub(nodes.of(account)));
+        return Calls.within(CallLimits.CALL, FiltersGrpc.newBlockingStub(nodes.of(account)))
+                .withInterceptors(FILTER);
     }
 }

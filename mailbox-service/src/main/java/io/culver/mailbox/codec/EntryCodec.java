@@ -5,7 +5,9 @@ import io.culver.mailbox.domain.RequestDigest;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.Octets;
+import io.culver.model.Origin;
 import io.culver.proto.IdCodec;
+import io.culver.proto.OriginCodec;
 import io.culver.proto.storage.v1.EntryProto;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
@@ -15,21 +17,29 @@ public final class EntryCodec {
     private EntryCodec() {}
 
     /**
-     * An entry, linked to the one before it.
+     * An entry as it is stored, linked to earlier ones.
      *
      * @param predecessor hash of the entry before
+     * @param originDistance how many entries earlier its origin is stored; then {@code entry} has
+     *     none. Otherwise 0
      */
-    public record Linked(Entry entry, EntryHash predecessor) {}
+    public record Linked(Entry entry, EntryHash predecessor, int originDistance) {}
 
-    public static Octets encode(Entry entry, EntryHash predecessor) {
+    public static Octets encode(Linked linked) {
+        Entry entry = linked.entry();
         var message = EntryProto.Entry.newBuilder();
         ChangeCodec.encode(entry.change(), message);
         message.setOpId(IdCodec.encode(entry.op()));
         message.setRequestDigest(entry.request().value());
         message.setMilliseconds(entry.time().toEpochMilli());
-        message.setPredecessor(IdCodec.encode(predecessor.value()));
+        message.setPredecessor(IdCodec.encode(linked.predecessor().value()));
         if (entry.actor() instanceof Actor.Guest(var user, _)) {
             message.setUserId(IdCodec.encode(user));
+        }
+        if (linked.originDistance() > 0) {
+            message.setOriginDistance(linked.originDistance());
+        } else if (!(entry.origin() instanceof Origin.Unknown)) {
+            message.setOrigin(OriginCodec.encode(entry.origin()));
         }
         return ChecksummedFrame.seal(message.build());
     }
@@ -48,7 +58,9 @@ public final class EntryCodec {
                         message.getUserId().isEmpty()
                                 ? new Actor.Owner()
                                 : new Actor.Guest(IdCodec.accountId(message.getUserId())),
+                        OriginCodec.decode(message.getOrigin()),
                         ChangeCodec.decode(message)),
-                new EntryHash(IdCodec.uuid(message.getPredecessor())));
+                new EntryHash(IdCodec.uuid(message.getPredecessor())),
+                message.getOriginDistance());
     }
 }

@@ -1,10 +1,14 @@
 package io.culver.mailbox.domain;
 
+import io.culver.mailbox.limits.OriginLimits;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
+import io.culver.model.Origin;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The most recent changes of an account, without gaps. Immutable.
@@ -31,9 +35,16 @@ public final class RecentChanges {
      * @param actor who made the request
      * @param octets size of its stored entry
      * @param predecessor hash of the entry before it
+     * @param origin what its stored entry records; empty if that only refers to an earlier one
      */
     public record Committed(
-            ModSeq seq, OpId op, Actor actor, Change change, int octets, EntryHash predecessor) {}
+            ModSeq seq,
+            OpId op,
+            Actor actor,
+            Change change,
+            int octets,
+            EntryHash predecessor,
+            Optional<OriginRecord> origin) {}
 
     /** No changes yet; the first one to be added must follow {@code since}. */
     public static RecentChanges beginningAfter(ModSeq since) {
@@ -74,6 +85,26 @@ public final class RecentChanges {
         }
         long first = Math.min(changes.size(), from.value() - since.value());
         return changes.subList((int) first, changes.size());
+    }
+
+    /**
+     * How many entries before the next one this origin is recorded; 0 if the next entry must record
+     * it itself, as the record is too old or might be dropped before that entry.
+     *
+     * @param checkpoint the last one. The past is dropped up to checkpoints.
+     */
+    public int distanceTo(Origin origin, Instant now, ModSeq checkpoint) {
+        if (origin instanceof Origin.Unknown) {
+            return 0;
+        }
+        long reach = Math.min(OriginLimits.DISTANCE, upTo().value() - checkpoint.value());
+        for (int distance = 1; distance <= Math.min(reach, size()); distance++) {
+            Optional<OriginRecord> found = changes.get(size() - distance).origin();
+            if (found.isPresent() && found.get().origin().equals(origin)) {
+                return found.get().time().isAfter(now.minus(OriginLimits.AGE)) ? distance : 0;
+            }
+        }
+        return 0;
     }
 
     /** With the next change. */

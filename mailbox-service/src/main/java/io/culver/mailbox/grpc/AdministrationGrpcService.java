@@ -20,6 +20,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.NewAccountCodec;
 import io.culver.proto.NumberCodec;
+import io.culver.proto.OriginCodec;
 import io.culver.proto.QuotaCodec;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AddAccountResponse;
@@ -327,6 +328,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
                 .setMessages(line.messages())
                 .setDetail(line.detail())
                 .setUser(line.user())
+                .setOrigin(OriginCodec.encode(line.origin()))
                 .build();
     }
 

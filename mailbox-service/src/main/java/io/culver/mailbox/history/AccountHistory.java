@@ -19,6 +19,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.model.Origin;
 import io.culver.model.UidSet;
 import java.time.Instant;
 import java.util.HashMap;
@@ -49,6 +50,7 @@ public final class AccountHistory {
      * @param messages the number of messages that it affected
      * @param detail UIDs and changed flags, or the names of annotations
      * @param user who made it, if they used a mailbox of another user; else empty
+     * @param origin the session in which it was made
      */
     public record Line(
             Instant time,
@@ -57,7 +59,8 @@ public final class AccountHistory {
             String mailbox,
             long messages,
             String detail,
-            String user) {}
+            String user,
+            Origin origin) {}
 
     /** Selects changes by mailbox and time; an empty field selects all. */
     public record ChangeFilter(
@@ -100,7 +103,7 @@ public final class AccountHistory {
                                 .filter(it -> !summary.mailboxes.contains(it.value()))
                                 .isPresent();
                 if (!isOther) {
-                    out.accept(summary.at(entry.time(), seq, user(before, entry.actor())));
+                    out.accept(summary.at(entry, seq, user(before, entry.actor())));
                 }
             }
             return true;
@@ -129,9 +132,16 @@ public final class AccountHistory {
 
     /** A change without its time and position. */
     private record Summary(String kind, List<String> mailboxes, long messages, String detail) {
-        Line at(Instant time, ModSeq seq, String user) {
+        Line at(Entry entry, ModSeq seq, String user) {
             return new Line(
-                    time, seq, kind, String.join(" -> ", mailboxes), messages, detail, user);
+                    entry.time(),
+                    seq,
+                    kind,
+                    String.join(" -> ", mailboxes),
+                    messages,
+                    detail,
+                    user,
+                    entry.origin());
         }
     }
 

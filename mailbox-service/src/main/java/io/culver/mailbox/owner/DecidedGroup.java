@@ -3,9 +3,11 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Decider;
 import io.culver.mailbox.domain.Decision;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.OriginRecord;
 import io.culver.mailbox.domain.RecentChanges;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -102,9 +104,9 @@ final class DecidedGroup {
             answers.add(() -> pending.fail(refusal));
             return true;
         }
-        Entry entry =
-                new Entry(pending.attempt().op(), pending.request(), time, pending.actor(), change);
-        Octets stored = EntryCodec.encode(entry, hash);
+        EntryCodec.Linked linked = nextEntry(change, pending);
+        Entry entry = linked.entry();
+        Octets stored = EntryCodec.encode(linked);
         if (stored.size() > MailboxLimits.COMMIT_OCTETS) {
             MailException refusal = MailboxLimit.COMMIT_OCTETS.refusal();
             answers.add(() -> pending.fail(refusal));
@@ -119,7 +121,13 @@ final class DecidedGroup {
         history =
                 history.plus(
                         new RecentChanges.Committed(
-                                seq, entry.op(), entry.actor(), change, stored.size(), hash));
+                                seq,
+                                entry.op(),
+                                entry.actor(),
+                                change,
+                                stored.size(),
+                                hash,
+                                OriginRecord.in(entry)));
         hash = EntryHash.of(stored);
         octets += stored.size();
         entries.add(stored);
@@ -127,6 +135,16 @@ final class DecidedGroup {
         changedMailboxes.addAll(change.mailboxes());
         answers.add(() -> pending.answer(change.answer(seq)));
         return true;
+    }
+
+    /** The entry refers to a recent record of its origin, or else has a new one. */
+    private EntryCodec.Linked nextEntry(Change change, PendingRequest pending) {
+        Entry entry =
+                new Entry(pending.attempt().op(), pending.request(), time, pending.actor(), change);
+        ModSeq checkpoint = base.head().checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
+        int distance = history.distanceTo(pending.origin(), time, checkpoint);
+        return new EntryCodec.Linked(
+                distance == 0 ? entry.with(pending.origin()) : entry, hash, distance);
     }
 
     /** The number of decided requests, counted from the first one. */

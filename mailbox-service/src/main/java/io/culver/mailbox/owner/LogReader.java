@@ -3,6 +3,7 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.OriginRecord;
 import io.culver.mailbox.domain.RecentChanges;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.AccountLog;
@@ -59,7 +60,8 @@ final class LogReader {
                     entry().actor(),
                     entry().change(),
                     stored.size(),
-                    linked.predecessor());
+                    linked.predecessor(),
+                    OriginRecord.in(entry()));
         }
     }
 

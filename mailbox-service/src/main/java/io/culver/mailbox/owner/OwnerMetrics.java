@@ -163,11 +163,11 @@ public final class OwnerMetrics {
     <T> T timeCommit(List<PendingRequest> group, Supplier<T> commit) {
         SpanBuilder builder =
                 tracer.spanBuilder("commit")
-                        .setParent(group.getFirst().origin())
+                        .setParent(group.getFirst().trace())
                         .setAttribute("requests", group.size());
         group.stream()
                 .skip(1)
-                .forEach(it -> builder.addLink(Span.fromContext(it.origin()).getSpanContext()));
+                .forEach(it -> builder.addLink(Span.fromContext(it.trace()).getSpanContext()));
         Span span = builder.startSpan();
         try (Scope _ = span.makeCurrent()) {
             return time(commits, commit);

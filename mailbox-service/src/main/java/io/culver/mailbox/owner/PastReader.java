@@ -5,6 +5,7 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Checkpoint;
+import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
@@ -42,11 +43,25 @@ final class PastReader {
 
     /** The hash of an entry that was trimmed from the log. Absent if it is not retained. */
     Optional<EntryHash> hashOf(ModSeq trimmed) {
+        return archived(trimmed).map(EntryHash::of);
+    }
+
+    /** A single entry. Absent if it is not retained. */
+    private Optional<Octets> entry(ModSeq seq) {
+        if (!seq.isAfter(head.floor())) {
+            return archived(seq);
+        }
+        return environment.log().entries(account, new ModSeq(seq.value() - 1), 1).stream()
+                .filter(it -> it.seq().equals(seq))
+                .map(LogEntry::entry)
+                .findFirst();
+    }
+
+    private Optional<Octets> archived(ModSeq trimmed) {
         return installed().retained().archives().stream()
                 .filter(it -> !it.first().isAfter(trimmed) && !trimmed.isAfter(it.last()))
                 .findFirst()
-                .map(it -> entries(it).get((int) (trimmed.value() - it.first().value())))
-                .map(EntryHash::of);
+                .map(it -> entries(it).get((int) (trimmed.value() - it.first().value())));
     }
 
     private InstalledCheckpoint installed() {
@@ -151,6 +166,7 @@ final class PastReader {
         private final ModSeq swept;
         private final Optional<Instant> since;
         private final PastVisitor visitor;
+        private final PastOrigins origins = new PastOrigins(PastReader.this::entry);
         private AccountState state;
         private EntryHash hash;
         private boolean isOver;
@@ -194,8 +210,9 @@ final class PastReader {
             if (isSwept && since.filter(linked.entry().time()::isAfter).isPresent()) {
                 throw tooLongAgo();
             }
-            if (isSwept || visitor.visit(state, seq, linked.entry())) {
-                state = state.apply(linked.entry(), seq);
+            Entry entry = origins.next(seq, linked);
+            if (isSwept || visitor.visit(state, seq, entry)) {
+                state = state.apply(entry, seq);
                 hash = EntryHash.of(stored);
             } else {
                 isOver = true;

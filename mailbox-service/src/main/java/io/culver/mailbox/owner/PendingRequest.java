@@ -6,6 +6,7 @@ import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Origin;
 import io.culver.proto.log.LogFacts;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
@@ -21,7 +22,8 @@ final class PendingRequest {
     private final Instant since;
     private final Actor actor;
     private final Request request;
-    private final Context origin = Context.current();
+    private final Origin origin;
+    private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicReference<Supplier<Answer>> outcome = new AtomicReference<>(WAITING);
@@ -31,6 +33,8 @@ final class PendingRequest {
         this.since = since;
         this.actor = actor;
         this.request = request;
+        // Reserved ids serve all sessions, and the one that needs them may change nothing.
+        origin = request instanceof Request.ReserveEmailIds ? Origin.UNKNOWN : CallOrigin.current();
     }
 
     Attempt attempt() {
@@ -49,9 +53,13 @@ final class PendingRequest {
         return request;
     }
 
-    /** The trace of the caller. */
-    Context origin() {
+    Origin origin() {
         return origin;
+    }
+
+    /** The trace of the caller. */
+    Context trace() {
+        return trace;
     }
 
     /** The log facts of the caller. */

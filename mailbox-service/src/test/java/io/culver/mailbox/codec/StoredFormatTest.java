@@ -66,6 +66,10 @@ class StoredFormatTest {
         return story;
     }
 
+    private static Octets encode(Entry entry) {
+        return EntryCodec.encode(new EntryCodec.Linked(entry, BEFORE, 0));
+    }
+
     private static void assertCorrupt(Octets octets, Function<Octets, ?> decode) {
         MailException failure = assertThrows(MailException.class, () -> decode.apply(octets));
         assertEquals(MailError.CORRUPTION, failure.error());
@@ -92,8 +96,8 @@ class StoredFormatTest {
 
         Set<Class<?>> kinds = new HashSet<>();
         for (Entry entry : entries) {
-            var stored = EntryCodec.encode(entry, BEFORE);
-            assertEquals(new EntryCodec.Linked(entry, BEFORE), EntryCodec.decode(stored));
+            var stored = encode(entry);
+            assertEquals(new EntryCodec.Linked(entry, BEFORE, 0), EntryCodec.decode(stored));
             kinds.add(entry.change().getClass());
         }
         assertEquals(Set.of(Change.class.getPermittedSubclasses()), kinds);
@@ -104,8 +108,7 @@ class StoredFormatTest {
         List<Entry> entries = new ArrayList<>();
         story(entries);
         entries.subList(0, 40)
-                .forEach(it ->
-                        assertEveryDamageIsSeen(EntryCodec.encode(it, BEFORE), EntryCodec::decode));
+                .forEach(it -> assertEveryDamageIsSeen(encode(it), EntryCodec::decode));
     }
 
     @Test
@@ -121,7 +124,7 @@ class StoredFormatTest {
         var change = ((Decision.Write) story.decide(op, store)).change();
         var entry = story.entry(op, store, change);
 
-        assertTrue(EntryCodec.encode(entry, BEFORE).size() < 90);
+        assertTrue(encode(entry).size() < 90);
     }
 
     @Test

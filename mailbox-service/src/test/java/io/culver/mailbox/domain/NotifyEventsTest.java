@@ -135,7 +135,8 @@ class NotifyEventsTest {
                                         new Actor.Owner(),
                                         deletion,
                                         100,
-                                        Story.HASH));
+                                        Story.HASH,
+                                        Optional.empty()));
 
         assertTrue(since(new ModSeq(last.value() - 1), older).isWhole());
         assertFalse(since(last, older).isWhole());

@@ -104,7 +104,13 @@ public final class Story {
         history =
                 history.plus(
                         new RecentChanges.Committed(
-                                state.seq(), entry.op(), entry.actor(), entry.change(), 100, HASH));
+                                state.seq(),
+                                entry.op(),
+                                entry.actor(),
+                                entry.change(),
+                                100,
+                                HASH,
+                                Optional.empty()));
         return entry.change().answer(state.seq());
     }
 

@@ -139,8 +139,9 @@ class VerificationTest {
                                     was.entry().request(),
                                     was.entry().time(),
                                     was.entry().actor(),
+                                    was.entry().origin(),
                                     other);
-                    return EntryCodec.encode(entry, was.predecessor());
+                    return EntryCodec.encode(new EntryCodec.Linked(entry, was.predecessor(), 0));
                 });
         assertEquals(
                 "entry " + (seq + 1) + ": does not have the hash of the entry before it",
@@ -169,8 +170,9 @@ class VerificationTest {
                                     was.entry().request(),
                                     was.entry().time(),
                                     was.entry().actor(),
+                                    was.entry().origin(),
                                     isFirst ? forged : was.entry().change());
-                    Octets octets = EntryCodec.encode(entry, before[0]);
+                    Octets octets = EntryCodec.encode(new EntryCodec.Linked(entry, before[0], 0));
                     before[0] = EntryHash.of(octets);
                     return new LogEntry(it.seq(), it.commit(), octets);
                 };

@@ -156,6 +156,14 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class Origins extends OriginContract {
+        @Override
+        protected Store store() {
+            return StoreContracts.this.store();
+        }
+    }
+
+    @Nested
     class Past extends PastContract {
         @Override
         protected Store store() {

@@ -2,11 +2,14 @@ package io.culver.standalone.administration;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.Origin;
 import io.culver.proto.GrpcErrors;
+import io.culver.proto.OriginCodec;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.ShowHistoryRequest;
 import io.culver.proto.mailbox.v1.ShowHistoryResponse;
 import io.grpc.StatusRuntimeException;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -26,12 +29,15 @@ public final class PastMailClient {
     /**
      * Passes a line for each change to {@code lines}, oldest first: time, mod-sequence, kind,
      * mailbox, number of messages, and details such as UIDs.
+     *
+     * @param hasSessions whether lines end with the session that made the change
      */
     public void history(
             LoginName login,
             Optional<MailboxName> mailbox,
             Optional<Instant> since,
             Optional<Instant> until,
+            boolean hasSessions,
             Consumer<String> lines) {
         var request =
                 ShowHistoryRequest.newBuilder()
@@ -40,7 +46,9 @@ public final class PastMailClient {
         since.ifPresent(it -> request.setSince(it.toEpochMilli()));
         until.ifPresent(it -> request.setUntil(it.toEpochMilli()));
         try {
-            calls().showHistory(request.build()).forEachRemaining(it -> lines.accept(line(it)));
+            calls().showHistory(request.build())
+                    .forEachRemaining(
+                            it -> lines.accept(line(it) + (hasSessions ? session(it) : "")));
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }
@@ -57,6 +65,26 @@ public final class PastMailClient {
                                 it.getMessages(),
                                 it.getDetail());
         return line.strip() + (it.getUser().isEmpty() ? "" : " by " + it.getUser());
+    }
+
+    private static String session(ShowHistoryResponse it) {
+        return switch (OriginCodec.decode(it.getOrigin())) {
+            case Origin.Login(
+                            var session,
+                            _,
+                            var credential,
+                            Origin.Client(var program, var address)) ->
+                    " [login %s %s %s%s]"
+                            .formatted(
+                                    session.isEmpty() ? "-" : session,
+                                    credential,
+                                    address.map(InetAddress::getHostAddress).orElse("-"),
+                                    program.isEmpty() ? "" : " \"" + program + '"');
+            case Origin.Delivery(var session) -> " [delivery " + session + "]";
+            case Origin.Filter(var session) -> " [filter " + session + "]";
+            case Origin.Operator _ -> " [operator]";
+            case Origin.Unknown _ -> "";
+        };
     }
 
     private AdministrationGrpc.AdministrationBlockingStub calls() {

@@ -212,7 +212,12 @@ public final class AccountCommand {
                             names = "--until",
                             paramLabel = "TIME",
                             description = "Only changes up to this time.")
-                    @Nullable String until) {
+                    @Nullable String until,
+            @Option(
+                            names = "--sessions",
+                            description =
+                                    "Adds the session that made each change: of a login, its id, credential, address and program.")
+                    boolean hasSessions) {
         try (AdministrationClient client = service.connect()) {
             new PastMailClient(client)
                     .history(
@@ -220,6 +225,7 @@ public final class AccountCommand {
                             mailbox.name(),
                             since.time(),
                             TimeArguments.parse(until),
+                            hasSessions,
                             out()::println);
         }
         out().flush();

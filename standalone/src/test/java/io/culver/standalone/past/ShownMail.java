@@ -62,6 +62,7 @@ final class ShownMail {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty(),
+                            false,
                             line ->
                                     lines.add(
                                             line.substring(0, Math.min(line.length(), LINE_MAX))));

@@ -1,0 +1,41 @@
+package io.culver.model;
+
+import java.net.InetAddress;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The session that made a change. Sessions have the names of their connections in log lines. */
+public sealed interface Origin {
+    Origin UNKNOWN = new Unknown();
+
+    /** Culver itself, or a process of a version that does not record sessions. */
+    record Unknown() implements Origin {}
+
+    /**
+     * A user's session. Its user, name and beginning identify it: names alone are repeated.
+     *
+     * @param began when the user logged in, to the millisecond
+     * @param credential as in {@link io.culver.model.login.Identity}
+     */
+    record Login(String session, Instant began, String credential, Client client)
+            implements Origin {}
+
+    /** An LMTP session that delivered mail without a Sieve script. */
+    record Delivery(String session) implements Origin {}
+
+    /** The account's Sieve script, which ran in an LMTP session. */
+    record Filter(String session) implements Origin {}
+
+    /** An operator's command. */
+    record Operator() implements Origin {}
+
+    /**
+     * The client of a login, as its front end reported it when the change was made.
+     *
+     * @param program from its ID command; empty without one
+     * @param address absent from front ends of 6afb5745
+     */
+    record Client(String program, Optional<InetAddress> address) {
+        public static final Client UNKNOWN = new Client("", Optional.empty());
+    }
+}

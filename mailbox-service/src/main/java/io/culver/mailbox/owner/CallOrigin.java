@@ -1,0 +1,23 @@
+package io.culver.mailbox.owner;
+
+import io.culver.model.Origin;
+import io.grpc.Context;
+
+/**
+ * The session for which the current thread works. Every change that is requested during a call
+ * records it, so that no use case has to pass it on.
+ */
+public final class CallOrigin {
+    private static final Context.Key<Origin> KEY = Context.keyWithDefault("origin", Origin.UNKNOWN);
+
+    private CallOrigin() {}
+
+    /** The current context, with this origin. */
+    public static Context of(Origin origin) {
+        return Context.current().withValue(KEY, origin);
+    }
+
+    static Origin current() {
+        return KEY.get();
+    }
+}

@@ -1,0 +1,67 @@
+package io.culver.proto;
+
+import com.google.protobuf.ByteString;
+import io.culver.model.Origin;
+import io.culver.proto.model.v1.ModelProto;
+import io.culver.proto.model.v1.ModelProto.Origin.Kind;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The sessions that made changes. */
+public final class OriginCodec {
+    private OriginCodec() {}
+
+    public static ModelProto.Origin encode(Origin origin) {
+        var message = ModelProto.Origin.newBuilder();
+        return switch (origin) {
+            case Origin.Unknown _ -> message.build();
+            case Origin.Login(var session, var began, var credential, var client) ->
+                    message.mergeFrom(encode(client))
+                            .setSession(session)
+                            .setBegan(began.toEpochMilli())
+                            .setCredential(credential)
+                            .build();
+            case Origin.Delivery(var session) ->
+                    message.setKind(Kind.DELIVERY).setSession(session).build();
+            case Origin.Filter(var session) ->
+                    message.setKind(Kind.FILTER).setSession(session).build();
+            case Origin.Operator _ -> message.setKind(Kind.OPERATOR).build();
+        };
+    }
+
+    /** A login of which only the client is known. */
+    public static ModelProto.Origin encode(Origin.Client client) {
+        var message =
+                ModelProto.Origin.newBuilder().setKind(Kind.LOGIN).setProgram(client.program());
+        client.address().ifPresent(it -> message.setAddress(ByteString.copyFrom(it.getAddress())));
+        return message.build();
+    }
+
+    /** Never fails: kinds of later versions are unknown, and so is a malformed address. */
+    public static Origin decode(ModelProto.Origin message) {
+        return switch (message.getKind()) {
+            case LOGIN ->
+                    new Origin.Login(
+                            message.getSession(),
+                            Instant.ofEpochMilli(message.getBegan()),
+                            message.getCredential(),
+                            new Origin.Client(message.getProgram(), address(message.getAddress())));
+            case DELIVERY -> new Origin.Delivery(message.getSession());
+            case FILTER -> new Origin.Filter(message.getSession());
+            case OPERATOR -> new Origin.Operator();
+            case KIND_UNSPECIFIED, UNRECOGNIZED -> Origin.UNKNOWN;
+        };
+    }
+
+    private static Optional<InetAddress> address(ByteString octets) {
+        try {
+            return octets.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(InetAddress.getByAddress(octets.toByteArray()));
+        } catch (UnknownHostException wrongLength) {
+            return Optional.empty();
+        }
+    }
+}

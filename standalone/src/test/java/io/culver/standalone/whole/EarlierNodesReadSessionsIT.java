@@ -1,0 +1,113 @@
+package io.culver.standalone.whole;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.PastMailClient;
+import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Nodes of earlier versions use, verify and checkpoint a log whose entries record sessions. */
+@Tag("proof")
+class EarlierNodesReadSessionsIT {
+    private static final LoginName ALICE = new LoginName(CulverProcess.ACCOUNT);
+    private static final String NEW = " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=New\"]";
+
+    @TempDir private Path folder;
+
+    @ParameterizedTest
+    @EnumSource(EarlierVersion.class)
+    void besideNewNodes(EarlierVersion version) throws IOException, InterruptedException {
+        Path checkout = version.checkout();
+        int oldNode = CulverProcess.freePort();
+        int newNode = CulverProcess.freePort();
+        int oldImap = CulverProcess.freePort();
+        int newImap = CulverProcess.freePort();
+        try (var cluster =
+                new Cluster(folder, CassandraNode.shared(), "sessions_" + version.commit())) {
+            Cluster.Program earlier = arguments -> CulverProcess.startIn(checkout, arguments);
+            cluster.use(earlier);
+            CulverProcess old = cluster.startMailbox(oldNode);
+            cluster.use(CulverProcess::start);
+            var _ = cluster.startMailbox(newNode);
+            var _ = cluster.startFrontend(newNode, newImap);
+            cluster.use(earlier);
+            var _ = cluster.startFrontend(newNode, oldImap);
+
+            try (ImapClient client = CulverProcess.logIn(newImap);
+                    ImapClient oldClient = CulverProcess.logIn(oldImap)) {
+                client.command("ID (\"name\" \"New\")").orThrow();
+                client.command("CREATE x1").orThrow();
+                client.command("CREATE x2").orThrow();
+                oldClient.command("CREATE x3").orThrow();
+                try (var administration = administration(oldNode)) {
+                    assertTrue(history(administration).getLast().endsWith("create \"x3\" 0"));
+                    administration.setQuota(
+                            ALICE, Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(100)));
+                    assertEquals(List.of(), differences(administration));
+                }
+                var _ = old.stop(); // writes a checkpoint
+                client.command("CREATE x4").orThrow();
+            }
+
+            try (var administration = administration(newNode)) {
+                assertLinesMatch(
+                        List.of(
+                                ">> the new account >>",
+                                ".* create \"x1\" 0" + NEW,
+                                ".* create \"x2\" 0" + NEW,
+                                ".* create \"x3\" 0" + byEarlierFrontEnd(version),
+                                ".* quota - 0",
+                                ".* create \"x4\" 0" + NEW),
+                        history(administration));
+                assertEquals(List.of(), differences(administration));
+            }
+        }
+    }
+
+    private static String byEarlierFrontEnd(EarlierVersion version) {
+        return switch (version) {
+            case FIRST -> "";
+            case SECOND -> " \\[login \\p{XDigit}{8} password -]";
+        };
+    }
+
+    private AdministrationClient administration(int node) throws IOException {
+        return AdministrationClient.open(Cluster.data(folder, "mailbox", node, 0));
+    }
+
+    private static List<String> history(AdministrationClient administration) {
+        List<String> lines = new ArrayList<>();
+        new PastMailClient(administration)
+                .history(
+                        ALICE,
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        true,
+                        lines::add);
+        return lines;
+    }
+
+    private static List<String> differences(AdministrationClient administration) {
+        List<String> differences = new ArrayList<>();
+        var _ = administration.verify(ALICE, true, _ -> {}, differences::add);
+        return differences;
+    }
+}
