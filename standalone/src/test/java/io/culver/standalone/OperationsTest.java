@@ -1,6 +1,8 @@
 package io.culver.standalone;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,6 +31,7 @@ import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.administration.OperationsClient;
+import io.culver.standalone.administration.SessionsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.testkit.imap.ImapClient;
@@ -182,7 +185,7 @@ class OperationsTest {
         assertTrue(client.show(second).isDisabled());
         operations.run(new EnableAccount(first));
         awaitAudit("enable-account", first, "success");
-        assertEquals(false, client.show(second).isDisabled());
+        assertFalse(client.show(second).isDisabled());
 
         operations.run(new AddToGroup(group, second));
         awaitAudit("add-to-group", second, "group.name=\"" + group);
@@ -228,6 +231,10 @@ class OperationsTest {
             assertEquals(1, operations.run(undelete(name, Optional.empty())).messages());
             awaitAudit("undelete-messages", name, "success");
 
+            var sessions = new SessionsClient(client);
+            eventually(() -> sessions.list(Optional.of(name)).all().size() == 1);
+            String id = sessions.list(Optional.of(name)).all().getFirst().name();
+            assertEquals(1, operations.run(new EndSessions(new AccountOrSession(id))).sessions());
             operations.run(new EndSessions(new AccountOrSession(name.value())));
             awaitAudit("end-sessions", name, "success");
         }
