@@ -1,9 +1,11 @@
 package io.culver.accounts;
 
+import io.culver.accounts.credential.ActingUsers;
+import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
-import io.culver.accounts.credential.FurtherCredentials;
 import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.credential.SealingKeys;
+import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
 import io.culver.accounts.directory.Groups;
@@ -21,6 +23,8 @@ import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.LoginHistoryLimits;
 import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.login.ExternalLogins;
+import io.culver.accounts.login.PasswordLogins;
 import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
@@ -86,20 +90,26 @@ public final class AccountService implements AutoCloseable {
         grants = grants(node);
         revoked = new RevokedLogins(grants, node.sessions());
         accounts.onAccessChange(revoked);
-        var further =
-                FurtherCredentials.in(
-                        store.credentials(), node.threads(), revoked::revoked, clock, random);
-        ScramLogins scram = scram(config.scram(), node, further.stored());
+        var credentials = new CredentialRepository(store.credentials());
+        var appPasswords =
+                new AppPasswords(credentials, node.threads(), revoked::revoked, clock, random);
+        var secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
+        var actingUsers = new ActingUsers(credentials, revoked::revoked);
+        ScramLogins scram = scram(config.scram(), node, credentials);
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
-        var authenticator =
-                new Authenticator(
+        var external = new ExternalLogins(identities, store.directory(), accounts);
+        var byPassword =
+                new PasswordLogins(
                         store.directory(),
                         passwords,
-                        further,
+                        credentials,
+                        appPasswords,
+                        secondFactors,
                         scram,
-                        identities,
-                        accounts,
+                        external,
                         throttle.users()::position);
+        var authenticator =
+                new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
         logins = history(config, node);
         forNodes =
                 List.of(
@@ -109,7 +119,8 @@ public final class AccountService implements AutoCloseable {
                 List.of(
                         new SessionAdministrationGrpcService(
                                 accounts, node.sessions(), revoked, node.streams()),
-                        new LoginAdministrationGrpcService(accounts, further, logins),
+                        new LoginAdministrationGrpcService(
+                                accounts, appPasswords, secondFactors, actingUsers, logins),
                         new LimitAdministrationGrpcService(throttle, node.otherNodes()),
                         new GroupAdministrationGrpcService(new Groups(store)));
     }

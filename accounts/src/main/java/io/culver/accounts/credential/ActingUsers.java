@@ -9,7 +9,8 @@ public final class ActingUsers {
     private final CredentialRepository credentials;
     private final BiConsumer<AccountId, String> onRevocation;
 
-    ActingUsers(CredentialRepository credentials, BiConsumer<AccountId, String> onRevocation) {
+    public ActingUsers(
+            CredentialRepository credentials, BiConsumer<AccountId, String> onRevocation) {
         this.credentials = credentials;
         this.onRevocation = onRevocation;
     }

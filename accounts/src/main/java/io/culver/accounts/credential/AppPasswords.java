@@ -33,7 +33,7 @@ public final class AppPasswords {
     private final Clock clock;
     private final RandomGenerator random;
 
-    AppPasswords(
+    public AppPasswords(
             CredentialRepository credentials,
             Executor background,
             BiConsumer<AccountId, String> onRevocation,

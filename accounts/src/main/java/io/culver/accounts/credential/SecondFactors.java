@@ -24,7 +24,7 @@ public final class SecondFactors {
     private final Clock clock;
     private final RandomGenerator random;
 
-    SecondFactors(
+    public SecondFactors(
             CredentialRepository credentials,
             BiConsumer<AccountId, String> onRevocation,
             Clock clock,

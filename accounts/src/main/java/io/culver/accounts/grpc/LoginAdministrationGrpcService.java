@@ -2,7 +2,6 @@ package io.culver.accounts.grpc;
 
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.credential.AppPasswords;
-import io.culver.accounts.credential.FurtherCredentials;
 import io.culver.accounts.credential.OneTimeCode;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.Accounts;
@@ -42,11 +41,15 @@ public final class LoginAdministrationGrpcService
     private final LoginHistory history;
 
     public LoginAdministrationGrpcService(
-            Accounts accounts, FurtherCredentials credentials, LoginHistory history) {
+            Accounts accounts,
+            AppPasswords appPasswords,
+            SecondFactors secondFactors,
+            ActingUsers actingUsers,
+            LoginHistory history) {
         this.accounts = accounts;
-        this.appPasswords = credentials.appPasswords();
-        this.secondFactors = credentials.secondFactors();
-        this.actingUsers = credentials.actingUsers();
+        this.appPasswords = appPasswords;
+        this.secondFactors = secondFactors;
+        this.actingUsers = actingUsers;
         this.history = history;
     }
 

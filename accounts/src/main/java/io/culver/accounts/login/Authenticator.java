@@ -1,22 +1,13 @@
 package io.culver.accounts.login;
 
-import io.culver.accounts.credential.FurtherCredentials;
-import io.culver.accounts.credential.SecondFactors;
-import io.culver.accounts.directory.Accounts;
-import io.culver.accounts.domain.ExtraCredential;
+import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.password.Passwords;
-import io.culver.accounts.password.VerifiedCredentials;
-import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.PasswordHash;
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.Secret;
-import io.culver.model.login.AppPassword;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
@@ -24,52 +15,29 @@ import io.culver.model.login.LoginRequest;
 import io.culver.model.login.ScramChallenge;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
-import java.net.InetAddress;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.UUID;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds out who logs in. */
 public final class Authenticator {
-    private static final Logger log = LoggerFactory.getLogger(Authenticator.class);
-
     private final AccountDirectory directory;
-    private final Passwords passwords;
-    private final FurtherCredentials further;
+    private final PasswordLogins byPassword;
     private final ScramLogins scram;
-    private final LoginOrder order;
     private final ExternalLogins external;
-    private final DirectoryEntry nobody;
+    private final ActingUsers actingUsers;
 
-    /**
-     * Verifies credentials by this directory and by other sources.
-     *
-     * @param accounts creates the accounts of users whom another source authenticates
-     */
     public Authenticator(
             AccountDirectory directory,
-            Passwords passwords,
-            FurtherCredentials further,
+            PasswordLogins byPassword,
             ScramLogins scram,
-            IdentitySources sources,
-            Accounts accounts,
-            LoginOrder order) {
+            ExternalLogins external,
+            ActingUsers actingUsers) {
         this.directory = directory;
-        this.passwords = passwords;
-        this.further = further;
+        this.byPassword = byPassword;
         this.scram = scram;
-        this.order = order;
-        external = new ExternalLogins(sources, directory, accounts);
-        nobody =
-                new DirectoryEntry(
-                        new LoginName("nobody"),
-                        new AccountId(new UUID(0, 0)),
-                        passwords.ofNobody());
+        this.external = external;
+        this.actingUsers = actingUsers;
     }
 
     /** Begins a login by SCRAM, as {@link ScramLogins#begin}. */
@@ -97,7 +65,7 @@ public final class Authenticator {
         Identity identity =
                 switch (credential.method()) {
                     case Credential.PASSWORD ->
-                            authenticate(
+                            byPassword.authenticate(
                                     credential.requireUser(),
                                     credential.part(0),
                                     request.client().address(),
@@ -116,7 +84,7 @@ public final class Authenticator {
         if (entry.filter(it -> it.account().equals(identity.account())).isPresent()) {
             return identity;
         }
-        if (!further.actingUsers().contains(identity.account())) {
+        if (!actingUsers.contains(identity.account())) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "May not act for others");
         }
         if (entry.isEmpty()) {
@@ -131,70 +99,6 @@ public final class Authenticator {
                 .with(LogFacts.ACCOUNT, acting.account().toString())
                 .log("Acts for another user");
         return acting;
-    }
-
-    private Identity authenticate(
-            LoginName login, Secret given, InetAddress client, Consumer<Octets> verified) {
-        Optional<DirectoryEntry> entry = directory.find(login);
-        AccountId account = entry.orElse(nobody).account();
-        List<ExtraCredential> own = further.stored().list(account);
-        Optional<AppPassword> appPassword =
-                further.appPasswords().verify(account, own, given, client);
-        if (entry.isPresent() && appPassword.isPresent()) {
-            AppPassword used = appPassword.get();
-            return identity(entry.get(), used.id(), used.terms().expires())
-                    .withReadOnly(used.terms().isReadOnly());
-        }
-        SecondFactors.Check check = further.secondFactors().check(account, own, given);
-        int position = order.position(login, client);
-        Identity identity = byPassword(login, entry, own, check, position, verified);
-        check.confirmation().run();
-        if (!identity.account().equals(account)) {
-            // Another source knows the account by a name that this directory does not have.
-            List<ExtraCredential> others = further.stored().list(identity.account());
-            further.secondFactors().check(identity.account(), others, given).confirmation().run();
-        }
-        return identity;
-    }
-
-    /**
-     * An unknown login name takes as long as a wrong password for one of Culver's own hashes. After
-     * a successful login, a hash that another system made is replaced by Culver's own.
-     */
-    private Identity byPassword(
-            LoginName login,
-            Optional<DirectoryEntry> entry,
-            List<ExtraCredential> own,
-            SecondFactors.Check check,
-            int position,
-            Consumer<Octets> verified) {
-        if (entry.filter(DirectoryEntry::hasPassword).isEmpty()) {
-            Optional<Identity> other = external.byPassword(login, check.password());
-            if (other.isPresent()) {
-                return other.get();
-            }
-        }
-        // With its own name, an unknown user shares no hash with others, which would be quicker.
-        DirectoryEntry claimed = entry.orElseGet(() -> nobody.with(login, Set.of()));
-        Optional<PasswordHash> current =
-                check.isRequired()
-                        ? passwords.verifyAfresh(claimed, check.password(), position)
-                        : passwords.verify(claimed, check.password(), position);
-        if (entry.isEmpty() || current.isEmpty()) {
-            throw new MailException(
-                    MailError.AUTHENTICATION_FAILED,
-                    entry.isEmpty() ? "Unknown user" : "Wrong password");
-        }
-        Identity identity = identity(entry.get(), Identity.PASSWORD);
-        if (!current.get().equals(entry.get().hash())) {
-            renew(entry.get(), current.get());
-        }
-        scram.learn(claimed.with(current.get()), own, check.password());
-        if (!check.isRequired()) {
-            verified.accept(
-                    VerifiedCredentials.keyOf(claimed.with(current.get()), check.password()));
-        }
-        return identity;
     }
 
     /**
@@ -214,17 +118,5 @@ public final class Authenticator {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "Account disabled");
         }
         return new Identity(entry.account(), entry.login(), credential, expires);
-    }
-
-    /** Stores the new hash, unless the password was changed meanwhile. */
-    private void renew(DirectoryEntry entry, PasswordHash hash) {
-        try {
-            var _ = directory.replace(entry, entry.with(hash));
-        } catch (MailException e) {
-            log.atWarn()
-                    .addKeyValue("account", entry.account())
-                    .setCause(e)
-                    .log("Password hash not renewed; a later login tries again");
-        }
     }
 }

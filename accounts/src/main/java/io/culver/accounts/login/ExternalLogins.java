@@ -15,12 +15,12 @@ import io.culver.model.login.Identity;
 import java.util.Optional;
 
 /** Logins of users whom another system authenticates, and their accounts. */
-final class ExternalLogins {
+public final class ExternalLogins {
     private final IdentitySources sources;
     private final AccountDirectory directory;
     private final Accounts accounts;
 
-    ExternalLogins(IdentitySources sources, AccountDirectory directory, Accounts accounts) {
+    public ExternalLogins(IdentitySources sources, AccountDirectory directory, Accounts accounts) {
         this.sources = sources;
         this.directory = directory;
         this.accounts = accounts;

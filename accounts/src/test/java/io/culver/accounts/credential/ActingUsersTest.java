@@ -27,7 +27,7 @@ class ActingUsersTest {
     private static final LoginName MIGRATION = new LoginName("migration");
 
     private final DirectoryRig rig = new DirectoryRig(IdentitySources.NONE);
-    private final ActingUsers actingUsers = rig.further.actingUsers();
+    private final ActingUsers actingUsers = rig.actingUsers;
     private final AccountId ada = rig.accounts.add(ADA, PASSWORD);
     private final AccountId migration = rig.accounts.add(MIGRATION, PASSWORD);
 

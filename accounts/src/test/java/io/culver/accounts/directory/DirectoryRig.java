@@ -1,12 +1,18 @@
 package io.culver.accounts.directory;
 
-import io.culver.accounts.credential.FurtherCredentials;
+import io.culver.accounts.credential.ActingUsers;
+import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.login.ExternalLogins;
+import io.culver.accounts.login.PasswordLogins;
 import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.LoginName;
 import io.culver.model.login.Credential;
@@ -20,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.BiConsumer;
 
 /** Accounts in memory, and logins to them. */
 public final class DirectoryRig implements AutoCloseable {
@@ -37,7 +44,10 @@ public final class DirectoryRig implements AutoCloseable {
     public final Accounts accounts;
     public final ManualClock clock = new ManualClock();
     public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    public final FurtherCredentials further;
+    public final CredentialRepository credentials = new CredentialRepository(store.credentials());
+    public final AppPasswords appPasswords;
+    public final SecondFactors secondFactors;
+    public final ActingUsers actingUsers;
     public final ScramLogins scram;
 
     /** Accounts, each with a credential that was revoked. */
@@ -49,29 +59,31 @@ public final class DirectoryRig implements AutoCloseable {
         var random = new Random(1);
         passwords = new Passwords(clock, random, DataSize.ofKibibytes(8), 1, meters);
         accounts = new Accounts(store, new MemoryMail(clock), passwords, clock, random);
-        further =
-                FurtherCredentials.in(
-                        store.credentials(),
-                        Runnable::run,
-                        (account, credential) -> revoked.add(account + " " + credential),
-                        clock,
-                        random);
+        BiConsumer<AccountId, String> onRevocation =
+                (account, credential) -> revoked.add(account + " " + credential);
+        appPasswords = new AppPasswords(credentials, Runnable::run, onRevocation, clock, random);
+        secondFactors = new SecondFactors(credentials, onRevocation, clock, random);
+        actingUsers = new ActingUsers(credentials, onRevocation);
         scram = newNode(1);
-        authenticator =
-                new Authenticator(
+        var external = new ExternalLogins(sources, store.directory(), accounts);
+        var byPassword =
+                new PasswordLogins(
                         store.directory(),
                         passwords,
-                        further,
+                        credentials,
+                        appPasswords,
+                        secondFactors,
                         scram,
-                        sources,
-                        accounts,
+                        external,
                         (_, _) -> 0);
+        authenticator =
+                new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
     }
 
     /** Logins by SCRAM at another node with the same store. */
     public ScramLogins newNode(int seed) {
         return new ScramLogins(
-                true, store.directory(), passwords, further.stored(), clock, new Random(seed));
+                true, store.directory(), passwords, credentials, clock, new Random(seed));
     }
 
     public Identity logIn(Credential credential) {

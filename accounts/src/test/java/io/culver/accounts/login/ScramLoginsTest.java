@@ -141,7 +141,7 @@ class ScramLoginsTest {
     @Test
     void doesNotReplaceASecondFactor() {
         logInByPassword();
-        rig.further.secondFactors().require(ACCOUNT);
+        rig.secondFactors.require(ACCOUNT);
 
         assertRefused(
                 "The password needs a second factor",
@@ -169,6 +169,6 @@ class ScramLoginsTest {
         login.join();
         learner.join();
 
-        assertEquals(1, rig.further.stored().list(account).size());
+        assertEquals(1, rig.credentials.list(account).size());
     }
 }

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Logins with app passwords, and of accounts with a second factor. */
-class FurtherCredentialsTest {
+class ExtraCredentialsTest {
     private static final LoginName ADA = new LoginName("ada");
     private static final AccountId ACCOUNT = new AccountId(new UUID(0, 1));
 
@@ -45,8 +45,8 @@ class FurtherCredentialsTest {
 
     private final DirectoryRig rig = new DirectoryRig(IdentitySources.NONE);
     private final ManualClock clock = rig.clock;
-    private final AppPasswords appPasswords = rig.further.appPasswords();
-    private final SecondFactors secondFactors = rig.further.secondFactors();
+    private final AppPasswords appPasswords = rig.appPasswords;
+    private final SecondFactors secondFactors = rig.secondFactors;
 
     @BeforeEach
     void addAccount() {
@@ -228,7 +228,7 @@ class FurtherCredentialsTest {
         try (var other = new DirectoryRig(sources)) {
             var shortName = Credential.password(new LoginName("bob"), Secret.of("secret"));
             AccountId account = other.logIn(shortName).account();
-            other.further.secondFactors().require(account);
+            other.secondFactors.require(account);
             assertThrows(MailException.class, () -> other.logIn(shortName));
         }
     }
