@@ -9,6 +9,7 @@ import io.culver.model.Actor;
 import io.culver.model.ModSeq;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.SessionQuery;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.Counter;
@@ -224,7 +225,9 @@ final class ChangeSubscriptions implements AutoCloseable, ChangeStream.Listener 
     public synchronized void changed(AccountId account, ModSeq upTo) {
         pause = FrontendLimits.WATCH_PAUSE_MIN;
         Watched watched = accounts.get(account);
-        if (watched != null && upTo.isAfter(watched.seen)) {
+        boolean isNew = watched != null && upTo.isAfter(watched.seen);
+        ChangeLine.of(account, upTo).addKeyValue("new", isNew).log("Change received from a node");
+        if (watched != null && isNew) {
             watched.seen = upTo;
             watched.listeners.forEach(listener -> listener.changes.accept(upTo));
         }

@@ -4,7 +4,10 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.Subscription;
+import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.proto.log.ChangeLine;
+import io.culver.proto.log.LogFacts;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -69,8 +72,22 @@ final class AccountWatch {
         subscription = NONE;
         latest.set(0); // changes of different accounts have nothing in common
         watched = now;
-        now.ifPresent(
-                account -> subscription = account.watch(known(session, account), this::changed));
+        now.ifPresent(account -> subscribe(account, known(session, account)));
+    }
+
+    private void subscribe(Account account, ModSeq since) {
+        AccountId id = account.id();
+        String session = channel.name();
+        ChangeLine.of(id, since).log("Session watches the account");
+        subscription =
+                account.watch(
+                        since,
+                        change -> {
+                            ChangeLine.of(id, change)
+                                    .addKeyValue(LogFacts.SESSION, session)
+                                    .log("Change sent to a session");
+                            changed(change);
+                        });
     }
 
     /** The last change that was announced to the client. */
@@ -90,6 +107,10 @@ final class AccountWatch {
 
     /** Returns the latest change since the last call, or zero. */
     ModSeq takeLatest() {
-        return new ModSeq(latest.getAndSet(0));
+        var change = new ModSeq(latest.getAndSet(0));
+        if (change.value() > 0 && watched.isPresent()) {
+            ChangeLine.of(watched.get().id(), change).log("Change received by the session");
+        }
+        return change;
     }
 }

@@ -13,6 +13,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Rights;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.proto.log.ChangeLine;
 import java.util.List;
 
 /** Announces the changes to the selected mailbox. RFC 9051 §5.2, §7.5.1 */
@@ -46,6 +47,8 @@ final class Announcer {
             view.keywords().changeRights(rights, selected.rights(), out);
             if (view.sync().announced().isAfter(before)) {
                 view.searches().update(selected, out);
+                ChangeLine.of(selected.mailbox().account().id(), view.sync().announced())
+                        .log("Client is up to date in its selected mailbox");
             }
         }
         if (mayExpunge) {

@@ -22,6 +22,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.NewsCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.UidSetCodec;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.AnnounceRequest;
 import io.culver.proto.mailbox.v1.AnnounceResponse;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
@@ -125,9 +126,14 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     @Override
     public void announce(AnnounceRequest request, StreamObserver<AnnounceResponse> response) {
         AccountId account = IdCodec.accountId(request.getAccountId());
-        if (owners.isListenedTo(account)) {
+        ModSeq seq = NumberCodec.modSeq(request.getSeq());
+        boolean isWatched = owners.isListenedTo(account);
+        ChangeLine.of(account, seq)
+                .addKeyValue("watched", isWatched)
+                .log("Change received from another node");
+        if (isWatched) {
             AccountOwner owner = owners.owner(account);
-            if (NumberCodec.modSeq(request.getSeq()).isAfter(owner.cached().seq())) {
+            if (seq.isAfter(owner.cached().seq())) {
                 var _ = owner.current(); // reads the new entries, which notifies the listeners
             }
         }

@@ -5,7 +5,9 @@ import io.culver.accounts.domain.Grant;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.proto.IdCodec;
+import io.culver.proto.NumberCodec;
 import io.culver.proto.OctetsCodec;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.WatchRequest;
 import io.culver.proto.mailbox.v1.WatchRequest.Subscribe;
 import io.culver.proto.mailbox.v1.WatchResponse;
@@ -76,8 +78,14 @@ final class GrantedWatch<Q, R> extends SimpleForwardingServerCall<Q, R> {
 
     @Override
     public void sendMessage(R response) {
-        if (isAllowed((WatchResponse) response)) {
+        var event = (WatchResponse) response;
+        if (isAllowed(event)) {
             super.sendMessage(response);
+        } else {
+            ChangeLine.of(
+                            IdCodec.accountId(event.getAccountId()),
+                            NumberCodec.modSeq(event.getSeq()))
+                    .log("Change withheld until the front end renews its grant");
         }
     }
 

@@ -11,6 +11,7 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.AnnounceRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.SweepRequest;
@@ -113,6 +114,7 @@ public final class PeerNodes implements Peers {
     }
 
     private void announce(String node, AccountId account, ModSeq seq) {
+        ChangeLine.of(account, seq).addKeyValue("node", node).log("Change sent to another node");
         try {
             var _ =
                     ChangesGrpc.newBlockingStub(nodes.at(node))
@@ -125,6 +127,10 @@ public final class PeerNodes implements Peers {
                                             .setSeq(seq.value())
                                             .build());
         } catch (StatusRuntimeException e) {
+            ChangeLine.of(account, seq)
+                    .addKeyValue("node", node)
+                    .addKeyValue("status", e.getStatus().getCode())
+                    .log("Change did not reach the other node; it is sent again");
             throw GrpcErrors.fromRead(e);
         }
     }

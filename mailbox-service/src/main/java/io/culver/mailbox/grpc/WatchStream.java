@@ -4,13 +4,19 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.mailbox.watch.Notice;
 import io.culver.mailbox.watch.Watch;
+import io.culver.mailbox.watch.FrontEndSessions;
+import io.culver.mailbox.watch.Notice;
+import io.culver.mailbox.watch.Watch;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
+import io.culver.model.ModSeq;
 import io.culver.model.login.OpenSession;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.SessionCodec;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.SessionEnd;
 import io.culver.proto.mailbox.v1.SessionPage;
 import io.culver.proto.mailbox.v1.SessionQuery;
@@ -63,12 +69,19 @@ final class WatchStream implements StreamObserver<WatchRequest> {
             for (Optional<Notice> notice = watch.next();
                     notice.isPresent();
                     notice = watch.next()) {
+                if (notice.get() instanceof Notice.Changed it) {
+                    log(it.account(), it.seq(), "Change sent to a front end");
+                }
                 responses.send(encode(notice.get()));
             }
             end(watch.isLeaving());
         } catch (RuntimeException e) {
             responses.fail(e);
         }
+    }
+
+    private void log(AccountId account, ModSeq change, String message) {
+        ChangeLine.of(account, change).addKeyValue("front-end", frontEnd).log(message);
     }
 
     private void end(boolean isLeaving) {
@@ -101,10 +114,13 @@ final class WatchStream implements StreamObserver<WatchRequest> {
         switch (request.getKindCase()) {
             case SUBSCRIBE -> {
                 ByteString id = request.getSubscribe().getAccountId();
+                AccountId account = IdCodec.accountUse(id).account();
+                ModSeq since = NumberCodec.modSeq(request.getSubscribe().getSince());
                 if (access.mayWatch(id)) {
-                    watch.subscribe(
-                            IdCodec.accountUse(id).account(),
-                            NumberCodec.modSeq(request.getSubscribe().getSince()));
+                    log(account, since, "Front end watches the account");
+                    watch.subscribe(account, since);
+                } else {
+                    log(account, since, "Front end may not watch the account");
                 }
             }
             case UNSUBSCRIBE ->

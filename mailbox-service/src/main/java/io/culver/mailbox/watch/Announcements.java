@@ -8,6 +8,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.proto.log.ChangeLine;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
@@ -78,6 +79,7 @@ public final class Announcements {
     }
 
     private void changed(AccountId account, ModSeq seq) {
+        ChangeLine.of(account, seq).log("Account changed");
         last.put(account, seq);
         announce(account, seq);
     }
