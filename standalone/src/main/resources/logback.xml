@@ -17,6 +17,20 @@
     <filter class="io.culver.standalone.log.RepeatedWarnings"/>
     <encoder class="ch.qos.logback.classic.encoder.JsonEncoder"/>
   </appender>
+  <!-- Dialogues of clients: the session comes first, and nothing follows what was sent. They are logged at any level. -->
+  <appender name="DIALOGUE_TEXT" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{0} session="%X{session}" %msg%n</pattern>
+    </encoder>
+  </appender>
+  <appender name="DIALOGUE_JSON" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder class="ch.qos.logback.classic.encoder.JsonEncoder"/>
+  </appender>
+  <logger name="io.culver.dialogue" level="INFO" additivity="false">
+    <appender-ref ref="DIALOGUE_${CULVER_LOG_FORMAT:-TEXT}"/>
+  </logger>
   <root level="${CULVER_LOG_LEVEL:-WARN}">
     <appender-ref ref="${CULVER_LOG_FORMAT:-TEXT}"/>
   </root>

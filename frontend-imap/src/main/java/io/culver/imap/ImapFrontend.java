@@ -13,6 +13,8 @@ import io.culver.imap.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.proto.client.Backoff;
+import io.culver.proto.dialogue.DialogueRules;
+import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
@@ -35,6 +37,7 @@ public final class ImapFrontend implements AutoCloseable {
 
     private final ScheduledExecutorService timer;
     private final GrpcMailStore store;
+    private final RuleStreams ruleStreams;
     private final ImapServer server;
     private final Function<ScriptLanguage, SessionContext> scriptSessions;
     private final Optional<InetSocketAddress> address;
@@ -67,11 +70,14 @@ public final class ImapFrontend implements AutoCloseable {
         var hits = new LimitHits(meters);
         var admission = new AdmissionControl(config.admission(), clock, hits);
         var grammar = Grammar.of(Extensions.all(config, store, admission, hits, clock, meters));
+        var dialogues = new DialogueRules(clock);
+        ruleStreams = RuleStreams.open(services, dialogues);
         var sessions =
                 new SessionContext(
                         grammar,
                         new CommandTimer(meters, tracer),
                         hits,
+                        dialogues,
                         config.certificate().isPresent(),
                         config.insecureLogin());
         var login = new ManageSieveLogin(config.login(), store, admission, hits, meters);
@@ -139,6 +145,7 @@ public final class ImapFrontend implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        ruleStreams.close();
         store.close();
         timer.shutdownNow();
     }

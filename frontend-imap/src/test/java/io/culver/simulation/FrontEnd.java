@@ -29,6 +29,7 @@ import io.culver.imap.session.CommandTimer;
 import io.culver.imap.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.proto.client.Backoff;
+import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.routing.Nodes;
 import io.culver.simulation.time.Scheduler;
 import io.culver.simulation.time.SimulatedProcess;
@@ -36,7 +37,10 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,6 +102,7 @@ public final class FrontEnd {
                         grammar,
                         new CommandTimer(meters, TracerProvider.noop().get("test")),
                         hits,
+                        new DialogueRules(Clock.fixed(Instant.EPOCH, ZoneOffset.UTC)),
                         false,
                         true);
     }

@@ -12,6 +12,8 @@ import io.culver.lmtp.session.SessionContext;
 import io.culver.model.OpId;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
+import io.culver.proto.dialogue.DialogueRules;
+import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.UncheckedIOException;
@@ -29,6 +31,7 @@ public final class LmtpFrontend implements AutoCloseable {
     private final Outbox outbox;
     private final SieveFilter filter;
     private final Deliveries deliveries;
+    private final RuleStreams ruleStreams;
     private final LmtpServer server;
     private final InetSocketAddress address;
 
@@ -58,6 +61,8 @@ public final class LmtpFrontend implements AutoCloseable {
         outbox = new Outbox(relay, meters);
         filter = new SieveFilter(store, outbox, clock);
         deliveries = new Deliveries(store, filter, config.rejectsOverQuota(), meters);
+        var dialogues = new DialogueRules(clock);
+        ruleStreams = RuleStreams.open(services, dialogues);
         var sessions =
                 new SessionContext(
                         config.hostName(),
@@ -67,6 +72,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         config.proxies(),
                         store,
                         deliveries,
+                        dialogues,
                         ids,
                         clock);
         server = new LmtpServer(sessions, transport, config.balancers(), meters);
@@ -88,6 +94,7 @@ public final class LmtpFrontend implements AutoCloseable {
     @Override
     public void close() {
         server.close();
+        ruleStreams.close();
         deliveries.close();
         outbox.close();
         filter.close();

@@ -33,6 +33,7 @@ import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.upkeep.VerifyAccount;
+import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.DataSize;
@@ -105,10 +106,11 @@ final class MailParts {
                 new ChangesGrpcService(owners, groups, watches, threads));
     }
 
-    List<BindableService> forOperators() {
+    List<BindableService> forOperators(DialogueFollowers dialogues) {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
-                new OperationsGrpcService(new Services(accounts, revokedLogins, restoreMail)),
+                new OperationsGrpcService(
+                        new Services(accounts, revokedLogins, restoreMail, dialogues)),
                 new AdministrationGrpcService(
                         accounts,
                         new MailSettings(accounts, owners, node.random()),

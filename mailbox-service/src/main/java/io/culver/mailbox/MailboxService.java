@@ -5,6 +5,7 @@ import io.culver.accounts.AccountService;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.grpc.DialoguesGrpcService;
 import io.culver.mailbox.grpc.GrantCheck;
 import io.culver.mailbox.grpc.IndexesGrpcService;
 import io.culver.mailbox.grpc.MisroutedCalls;
@@ -28,9 +29,11 @@ import io.culver.mailbox.upkeep.AccountRemoval;
 import io.culver.mailbox.upkeep.ResyncAccounts;
 import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.Announcements;
+import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
 import io.culver.mailbox.work.Workload;
+import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.routing.Nodes;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
@@ -53,6 +56,8 @@ public final class MailboxService implements AutoCloseable {
     private final NodeThreads threads = new NodeThreads();
     private final AccountOwners owners;
     private final Watches watches;
+    private final DialogueFollowers dialogues;
+    private final Runnable unfollowPeers;
     private final AccountService accounts;
     private final Function<Nodes, BindableService> searchAdministration;
     private final GuardedServices services;
@@ -106,6 +111,8 @@ public final class MailboxService implements AutoCloseable {
         Executor background = workload.inBackground(threads.calls());
         watches = new Watches(owners, background, meters);
         followOtherNodes(peers);
+        dialogues = DialogueFollowers.of(new DialogueRules(clock));
+        unfollowPeers = peers.follow(dialogues.rules());
         var streaming = new Streaming(threads.calls());
         var files = new FileChunks(store.blobs(), threads.calls());
         var indexCopies = new IndexCopies(store.indexManifests(), files, clock, random);
@@ -115,8 +122,9 @@ public final class MailboxService implements AutoCloseable {
         var forNodes = new ArrayList<>(mail.forNodes(watches));
         forNodes.addAll(accounts.forNodes());
         forNodes.add(new SweepingGrpcService(owners::sweep, config.sweptPerSecond() > 0));
+        forNodes.add(new DialoguesGrpcService(dialogues));
         forNodes.add(new IndexesGrpcService(indexCopies, streaming));
-        var forOperators = new ArrayList<>(mail.forOperators());
+        var forOperators = new ArrayList<>(mail.forOperators(dialogues));
         forOperators.addAll(accounts.forOperators());
         searchAdministration =
                 nodes ->
@@ -241,6 +249,7 @@ public final class MailboxService implements AutoCloseable {
      */
     public void leave() {
         watches.leave();
+        dialogues.leave();
     }
 
     /**
@@ -249,6 +258,7 @@ public final class MailboxService implements AutoCloseable {
      */
     @Override
     public void close() {
+        unfollowPeers.run();
         threads.stopBackgroundWork();
         owners.close();
         accounts.close();

@@ -12,6 +12,7 @@ import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.BeginAttemptRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
+import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
@@ -62,6 +63,7 @@ class ContractTest {
                     AppendRequest.getDescriptor().getFile(),
                     FindIndexRequest.getDescriptor().getFile(),
                     ListSessionsRequest.getDescriptor().getFile(),
+                    KnownDialogueRules.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),

@@ -11,6 +11,7 @@ import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.imap.wire.Sensitivity;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
@@ -78,7 +79,7 @@ public final class ManageSieve implements Extension {
     }
 
     private static Optional<ScriptName> nameOrNone(ArgumentReader in) {
-        String text = string(in);
+        String text = in.space().as(Sensitivity.HARMLESS, in::string);
         try {
             return text.isEmpty() ? Optional.empty() : Optional.of(new ScriptName(text));
         } catch (IllegalArgumentException e) {

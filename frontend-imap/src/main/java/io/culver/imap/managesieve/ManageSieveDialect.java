@@ -10,6 +10,7 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.ImapSyntaxException;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.imap.wire.Sensitivity;
 import java.util.Optional;
 
 /** Commands have no tags, and texts are strings. RFC 5804 §4 */
@@ -18,6 +19,28 @@ final class ManageSieveDialect implements Dialect {
 
     ManageSieveDialect(Capabilities capabilities) {
         this.capabilities = capabilities;
+    }
+
+    @Override
+    public String protocol() {
+        return "ManageSieve";
+    }
+
+    /** Errors in a script quote it, and NOOP repeats its argument. */
+    @Override
+    public Sensitivity sensitivity(String response, String command) {
+        if (response.equals('"' + LITERAL_PROMPT + '"') || response.startsWith("BYE ")) {
+            return Sensitivity.HARMLESS;
+        }
+        boolean isOk = response.startsWith("OK ");
+        boolean isStatus = isOk || response.startsWith("NO ");
+        return switch (command) {
+            case "CAPABILITY", "LISTSCRIPTS", "STARTTLS" -> Sensitivity.HARMLESS;
+            case "CHECKSCRIPT", "PUTSCRIPT" -> isOk ? Sensitivity.HARMLESS : Sensitivity.TEXT;
+            case "GETSCRIPT" -> isStatus ? Sensitivity.HARMLESS : Sensitivity.TEXT;
+            case "NOOP" -> response.startsWith("OK (") ? Sensitivity.TEXT : Sensitivity.HARMLESS;
+            default -> isStatus ? Sensitivity.HARMLESS : Sensitivity.SECRET;
+        };
     }
 
     @Override

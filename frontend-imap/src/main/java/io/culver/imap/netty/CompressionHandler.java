@@ -116,7 +116,11 @@ final class CompressionHandler extends ChannelDuplexHandler {
         } catch (DataFormatException invalid) {
             decoder.close();
             context.fireChannelRead(
-                    new Input.Rejected(Optional.empty(), Status.bye("Invalid DEFLATE data"), true));
+                    new Input.Rejected(
+                            Optional.empty(),
+                            Optional.empty(),
+                            Status.bye("Invalid DEFLATE data"),
+                            true));
         }
         if (decoder.isClosed()) {
             received.skipBytes(received.readableBytes());

@@ -437,7 +437,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
 
     private void sendBye(Status bye, List<Object> out) {
         command.reject(Status.bad(bye.text()));
-        out.add(new Input.Rejected(Optional.empty(), bye, true));
+        out.add(new Input.Rejected(Optional.empty(), Optional.empty(), bye, true));
         state = FramingState.Closed.INSTANCE;
     }
 }

@@ -65,6 +65,11 @@ final class IncomingLiteral implements LiteralStream {
     }
 
     @Override
+    public boolean isSynchronizing() {
+        return header.isSynchronizing();
+    }
+
+    @Override
     public void accept() {
         if (header.isSynchronizing() && !isAccepted) {
             isAccepted = true;

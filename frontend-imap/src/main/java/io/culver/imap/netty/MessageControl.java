@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.culver.imap.protocol.Dialect;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 
@@ -12,7 +13,7 @@ import io.netty.channel.ChannelHandlerContext;
 @SuppressWarnings("FutureReturnValueIgnored") // a write that fails closes the channel
 final class MessageControl {
 
-    private static final String GO_AHEAD = "+ Ready for literal data\r\n";
+    private static final String GO_AHEAD = "+ " + Dialect.LITERAL_PROMPT + "\r\n";
 
     private final FrameDecoder decoder;
     private final ChannelHandlerContext context;

@@ -173,7 +173,8 @@ final class PendingCommand {
             return Optional.empty();
         }
         if (isRejected()) {
-            return Optional.of(new Input.Rejected(start.tag(), rejection.get(), false));
+            return Optional.of(
+                    new Input.Rejected(start.tag(), start.signature(), rejection.get(), false));
         }
         var frame = new Frame(lines, literals, next);
         if (message != null) {

@@ -3,10 +3,42 @@ package io.culver.imap.protocol;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.ResponseWriter;
+import io.culver.imap.wire.Sensitivity;
+import java.util.regex.Pattern;
 
 /** How commands and responses are written: as in IMAP, unless a method is overridden. */
 public interface Dialect {
     Dialect IMAP = new Dialect() {};
+
+    /** The text of a continuation request for a literal. */
+    String LITERAL_PROMPT = "Ready for literal data";
+
+    /** Status responses, and those whose strings are names. */
+    Pattern WITHOUT_TEXTS =
+            Pattern.compile(
+                    "\\S+ (OK|NO|BAD|BYE) |\\* (ACL|ESEARCH|ID|LIST|LISTRIGHTS|LSUB|MYRIGHTS"
+                            + "|NAMESPACE|QUOTA|QUOTAROOT|STATUS|XLIST) ");
+
+    /** The name of the protocol. */
+    default String protocol() {
+        return "IMAP";
+    }
+
+    /**
+     * Whether the strings of a response may be logged. If they are secret, all of it is.
+     *
+     * @param response its first line
+     * @param command the name of the latest command
+     */
+    default Sensitivity sensitivity(String response, String command) {
+        if (response.startsWith("+")) {
+            boolean isPrompt = command.equals("IDLE") || response.equals("+ " + LITERAL_PROMPT);
+            return isPrompt ? Sensitivity.HARMLESS : Sensitivity.SECRET;
+        }
+        return WITHOUT_TEXTS.matcher(response).lookingAt()
+                ? Sensitivity.HARMLESS
+                : Sensitivity.TEXT;
+    }
 
     /** Reads the tag of a command. */
     default String tag(ArgumentReader in) {

@@ -1,5 +1,6 @@
 package io.culver.imap.session;
 
+import io.culver.imap.dialogue.SessionDialogue;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.protocol.Code;
@@ -30,6 +31,7 @@ final class CommandRunner {
     private final ClientChannel channel;
     private final Dispatcher dispatcher;
     private final ChangeFollower changes;
+    private final SessionDialogue dialogue;
     private final Ending ending;
     private final BadCommands badCommands = new BadCommands();
     private final CommandTimer timer;
@@ -53,11 +55,13 @@ final class CommandRunner {
             ClientChannel channel,
             Dispatcher dispatcher,
             ChangeFollower changes,
+            SessionDialogue dialogue,
             Ending ending) {
         this.session = session;
         this.channel = channel;
         this.dispatcher = dispatcher;
         this.changes = changes;
+        this.dialogue = dialogue;
         this.ending = ending;
         this.timer = context.timer();
         this.hits = context.hits();
@@ -74,15 +78,18 @@ final class CommandRunner {
     /** Runs a command, or continues the one that waits for this line. */
     void handle(Frame frame, Responder out) {
         if (continued.isPresent()) {
+            dialogue.otherLine(frame);
             Continued waiting = continued.get();
             continued = Optional.empty();
             String line = session.grammar().dialect().continuation(frame);
             resume(waiting.command(), () -> waiting.continuation().resume(line, out), out);
         } else if (frame.isEmpty()) {
+            dialogue.otherLine(frame);
             count(Status.bad("Empty line"), out); // no response: some clients begin with one
             return;
         } else if (!hasReceivedCommand
                 && OtherProtocols.matches(frame.lines().getFirst().toString())) {
+            dialogue.otherLine(frame);
             ending.disconnect(Status.bye("This is an IMAP server"), out);
         } else {
             execute(frame, out);
@@ -123,16 +130,25 @@ final class CommandRunner {
             tag = Optional.of(dialect.tag(in));
             out.begin(tag.get());
             Grammar.Entry<?> command = session.grammar().command(dialect.afterTag(in));
-            Reply reply =
-                    timer.time(
-                            command.signature(),
-                            dispatcher.begin(),
-                            () -> dispatcher.dispatch(command, in, out));
+            Reply reply = run(command, frame, in, out);
             finish(RunningCommand.of(tag.get(), command.signature(), in), reply, out);
         } catch (ImapSyntaxException malformed) {
-            reject(new Input.Rejected(tag, Status.bad(malformed.text()), false), out);
+            reject(
+                    new Input.Rejected(tag, Optional.empty(), Status.bad(malformed.text()), false),
+                    out);
         } finally {
             frame.stream().ifPresent(LiteralStream::finish);
+        }
+    }
+
+    private Reply run(Grammar.Entry<?> command, Frame frame, ArgumentReader in, Responder out) {
+        String operation = dispatcher.begin();
+        dialogue.command(command, frame, in);
+        try {
+            return timer.time(
+                    command.signature(), operation, () -> dispatcher.dispatch(command, in, out));
+        } finally {
+            in.endEcho();
         }
     }
 
@@ -196,6 +212,7 @@ final class CommandRunner {
     }
 
     void reject(Input.Rejected rejected, Responder out) {
+        dialogue.rejected(rejected.tag(), rejected.command());
         out.send(rejected.tag().orElse("*"), rejected.status());
         count(rejected.status(), out);
         if (rejected.isLast()) {

@@ -1,5 +1,6 @@
 package io.culver.imap.session;
 
+import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.store.Account;
 import io.culver.imap.wire.Frame;
@@ -29,9 +30,12 @@ public sealed interface Input {
      * Framing has rejected a command.
      *
      * @param tag the tag of the command, if it has one
+     * @param command empty if the line does not begin with a known one
      * @param isLast whether the connection must end
      */
-    record Rejected(Optional<String> tag, Status status, boolean isLast) implements Input {}
+    record Rejected(
+            Optional<String> tag, Optional<Signature> command, Status status, boolean isLast)
+            implements Input {}
 
     /** The TLS handshake after STARTTLS is complete. */
     record Encrypted() implements Input {}

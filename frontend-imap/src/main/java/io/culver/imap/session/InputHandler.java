@@ -1,9 +1,11 @@
 package io.culver.imap.session;
 
+import io.culver.imap.dialogue.SessionDialogue;
 import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.protocol.CapabilityList;
 import io.culver.imap.protocol.Code;
+import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.State;
@@ -24,6 +26,7 @@ public final class InputHandler {
     private final ChangeFollower changes;
     private final CommandRunner commands;
     private final LoginWatch login;
+    private final SessionDialogue dialogue;
     private final Ending ending = new Ending(this::release);
     private final LimitHits hits;
 
@@ -41,7 +44,9 @@ public final class InputHandler {
         this.channel = channel;
         this.dispatcher = new Dispatcher(session, channel.name());
         this.changes = new ChangeFollower(session, channel, dispatcher, ending);
-        this.commands = new CommandRunner(context, session, channel, dispatcher, changes, ending);
+        this.dialogue = new SessionDialogue(context.dialogues(), session);
+        this.commands =
+                new CommandRunner(context, session, channel, dispatcher, changes, dialogue, ending);
         this.login = new LoginWatch(channel);
         this.hits = context.hits();
     }
@@ -55,10 +60,15 @@ public final class InputHandler {
             return;
         }
         dispatcher.nameInLogs();
-        var writer = new ResponseWriter(channel, session.isUtf8());
+        dialogue.update();
+        var writer = new ResponseWriter(dialogue.responses(channel), session.isUtf8());
         var out = new Responder(writer, session.grammar().dialect());
         try {
+            boolean wasLoggedIn = session.isLoggedIn();
             handle(input, out);
+            if (!wasLoggedIn && session.isLoggedIn()) {
+                dialogue.update();
+            }
             out.flush();
             session.countSent(writer.written());
         } catch (DisconnectedException disconnected) {
@@ -66,6 +76,7 @@ public final class InputHandler {
             ending.end();
         }
         if (ending.hasEnded()) {
+            dialogue.note("Connection ends");
             channel.close();
         } else {
             login.update(session);
@@ -77,10 +88,11 @@ public final class InputHandler {
         switch (input) {
             case Input.Connected() -> greet(out);
             case Input.Line line -> commands.handle(line.frame(), out);
-            case Input.LiteralAnnounced() -> out.sendContinuation("Ready for literal data");
+            case Input.LiteralAnnounced() -> out.sendContinuation(Dialect.LITERAL_PROMPT);
             case Input.Rejected rejected -> commands.reject(rejected, out);
             case Input.Encrypted() -> {
                 session.startTls();
+                dialogue.note("TLS begins");
                 if (session.grammar().dialect().greetsAfterTls()) {
                     greet(out);
                 }

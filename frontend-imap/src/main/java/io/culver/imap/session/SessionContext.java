@@ -2,6 +2,7 @@ package io.culver.imap.session;
 
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.protocol.Grammar;
+import io.culver.proto.dialogue.DialogueRules;
 
 /**
  * What all sessions of a front end share.
@@ -14,11 +15,13 @@ public record SessionContext(
         Grammar grammar,
         CommandTimer timer,
         LimitHits hits,
+        DialogueRules dialogues,
         boolean offersStartTls,
         boolean allowsUnencryptedLogin) {
 
     /** The same front end with another protocol. */
     public SessionContext with(Grammar other) {
-        return new SessionContext(other, timer, hits, offersStartTls, allowsUnencryptedLogin);
+        return new SessionContext(
+                other, timer, hits, dialogues, offersStartTls, allowsUnencryptedLogin);
     }
 }

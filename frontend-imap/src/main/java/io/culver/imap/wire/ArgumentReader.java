@@ -22,6 +22,9 @@ import java.util.function.Supplier;
 /**
  * Parses one command. A method that reads a production of RFC 9051 §9 throws {@link
  * ImapSyntaxException} if the input does not match it.
+ *
+ * <p>In the log of a dialogue, what {@link #string}, {@link #anyText} and {@link #value} read is
+ * {@link Sensitivity#TEXT}, and all else is harmless. {@link #as} says otherwise.
  */
 public final class ArgumentReader extends CommandCursor {
 
@@ -150,7 +153,7 @@ public final class ArgumentReader extends CommandCursor {
 
     /** {@code string = quoted / literal}, as text. */
     public String string() {
-        return utf8(offset(), octets());
+        return utf8(offset(), as(Sensitivity.TEXT, this::octets));
     }
 
     private static String utf8(int start, String octets) {
@@ -171,7 +174,7 @@ public final class ArgumentReader extends CommandCursor {
      */
     public String anyText() {
         int start = offset();
-        String octets = astringOctets();
+        String octets = as(Sensitivity.TEXT, this::astringOctets);
         if (charset.isEmpty()) {
             return Characters.decodeUtf8(octets).orElse(octets);
         }
@@ -183,7 +186,11 @@ public final class ArgumentReader extends CommandCursor {
     public Optional<RawText> value() {
         return acceptKeyword("NIL")
                 ? Optional.empty()
-                : Optional.of(new RawText(isNext('"') ? quoted() : literal(true)));
+                : Optional.of(
+                        new RawText(
+                                as(
+                                        Sensitivity.TEXT,
+                                        () -> isNext('"') ? quoted() : literal(true))));
     }
 
     private boolean isStringNext() {

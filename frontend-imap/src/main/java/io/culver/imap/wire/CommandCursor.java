@@ -2,6 +2,8 @@ package io.culver.imap.wire;
 
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A position in one command, with the terminals of the grammar. It skips superfluous spaces, which
@@ -15,6 +17,15 @@ abstract sealed class CommandCursor permits ArgumentReader {
     private FrameOctets text;
     private int at;
     private int precedingOctets;
+
+    /** Null unless the command is logged. */
+    private @Nullable Echo echo;
+
+    /** The octets of the current line that the echo has got. */
+    private int echoed;
+
+    /** That of the argument that is being read; null while syntax is. */
+    private @Nullable Sensitivity argument;
 
     CommandCursor(Frame frame) {
         this.frame = frame;
@@ -53,10 +64,12 @@ abstract sealed class CommandCursor permits ArgumentReader {
         if (!isAtEnd()) {
             throw error("end of command");
         }
+        endEcho();
     }
 
     /** Skips the rest of the command, which is refused whatever it contains. */
     public final void skipRest() {
+        endEcho();
         moveTo(frame.lines().size() - 1);
         at = text.length();
     }
@@ -158,6 +171,10 @@ abstract sealed class CommandCursor permits ArgumentReader {
         if (!isBinary && octets.indexOf('\0') >= 0) {
             throw error("literal without NUL");
         }
+        if (echo != null) {
+            echoRead();
+            echo.literal(frame.literals().get(line), sensitivity());
+        }
         precedingOctets += text.length();
         moveTo(line + 1);
         return octets;
@@ -177,7 +194,9 @@ abstract sealed class CommandCursor permits ArgumentReader {
         if (!isStreamNext()) {
             throw error("literal");
         }
-        return frame.stream().orElseThrow(() -> error("literal"));
+        LiteralStream stream = frame.stream().orElseThrow(() -> error("literal"));
+        echoRead();
+        return echo == null ? stream : echo.message(stream);
     }
 
     /** Continues with the rest of the command after a streamed literal. */
@@ -191,6 +210,55 @@ abstract sealed class CommandCursor permits ArgumentReader {
         line = other;
         text = frame.lines().get(other);
         at = 0;
+        echoed = 0;
+    }
+
+    /** Passes the command to an echo: what has been read, and the rest as it is read. */
+    public final void echoTo(Echo receiver) {
+        echo = receiver;
+    }
+
+    /** Reads an argument that the echo gets with this sensitivity, whatever {@code read} says. */
+    public final <T> T as(Sensitivity sensitivity, Supplier<T> read) {
+        if (echo == null || argument != null) {
+            return read.get();
+        }
+        echoRead();
+        argument = sensitivity;
+        try {
+            return read.get();
+        } finally {
+            echoRead();
+            argument = null;
+        }
+    }
+
+    private void echoRead() {
+        if (echo != null && at > echoed) {
+            echo.piece(text.subSequence(echoed, at), sensitivity());
+            echoed = at;
+        }
+    }
+
+    private Sensitivity sensitivity() {
+        return argument == null ? Sensitivity.HARMLESS : argument;
+    }
+
+    /** Ends the echo, as nothing more of the command is read. */
+    public final void endEcho() {
+        Echo ended = echo;
+        if (ended == null) {
+            return;
+        }
+        boolean isComplete = isAtEnd();
+        echoRead();
+        if (!isComplete) {
+            ended.piece(text.subSequence(at, text.length()), Sensitivity.SECRET);
+        } else if (frame.stream().isPresent()) {
+            var _ = ended.message(frame.stream().get());
+        }
+        ended.end();
+        echo = null;
     }
 
     /** Reads digit by digit, without creating a string: a set may contain thousands of numbers. */

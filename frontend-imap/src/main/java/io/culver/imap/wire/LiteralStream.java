@@ -17,6 +17,9 @@ public interface LiteralStream {
     /** Whether it was announced as {@code literal8}, which may contain NUL. RFC 3516 §7 */
     boolean isBinary();
 
+    /** Whether the client waits for a continuation request. RFC 7888 §3 */
+    boolean isSynchronizing();
+
     /** Requests the octets from the client. Only the first call has an effect. */
     void accept();
 

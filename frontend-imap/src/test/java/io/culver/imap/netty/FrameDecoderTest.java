@@ -112,7 +112,7 @@ class FrameDecoderTest {
                 yield text.toString();
             }
             case Input.LiteralAnnounced() -> "+";
-            case Input.Rejected(var tag, var status, var isLast) ->
+            case Input.Rejected(var tag, _, var status, var isLast) ->
                     tag.orElse("*") + ' ' + text(status) + (isLast ? " and close" : "");
             default -> input.toString();
         };

@@ -42,6 +42,11 @@ final class BufferedLiteral implements LiteralStream {
     }
 
     @Override
+    public boolean isSynchronizing() {
+        return false;
+    }
+
+    @Override
     public void accept() {}
 
     @Override

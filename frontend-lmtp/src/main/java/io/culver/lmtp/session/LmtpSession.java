@@ -38,6 +38,7 @@ public final class LmtpSession {
     private final SessionContext context;
     private final ClientConnection connection;
     private final SessionInput input;
+    private final SessionDialogue dialogue;
 
     /** For logs, and for the trace fields of messages. */
     private final String name;
@@ -62,6 +63,7 @@ public final class LmtpSession {
         this.context = context;
         this.connection = connection;
         this.input = new SessionInput(connection);
+        this.dialogue = new SessionDialogue(context.dialogues(), connection.client());
         this.name = context.ids().get().toString().substring(0, 8);
     }
 
@@ -69,6 +71,7 @@ public final class LmtpSession {
     public void run() {
         new LogFacts(Map.of(LogFacts.SESSION, name)).apply();
         try {
+            updateDialogue();
             reply(greeting());
             while (!hasQuit) {
                 runCommand();
@@ -82,13 +85,14 @@ public final class LmtpSession {
             reply(new Reply(Reply.CLOSING, "4.3.0", "Internal error; try again later"));
         } finally {
             endTransaction();
+            dialogue.note("Connection ends");
             connection.close();
         }
     }
 
     private void runCommand() {
         try {
-            run(CommandParser.parse(input.readLine()));
+            run(CommandParser.parse(readCommand()));
         } catch (RefusedException refused) {
             if (refused.reply().code() == Reply.CLOSING) {
                 throw SessionEndedException.with(refused.reply());
@@ -101,12 +105,34 @@ public final class LmtpSession {
         }
     }
 
+    private String readCommand() {
+        try {
+            String line = input.readLine();
+            updateDialogue();
+            dialogue.command(line);
+            return line;
+        } catch (RefusedException unreadable) {
+            updateDialogue();
+            dialogue.unreadableCommand();
+            throw unreadable;
+        }
+    }
+
+    private void updateDialogue() {
+        dialogue.update(proxied.address(), envelope);
+    }
+
     private Reply greeting() {
         return new Reply(220, "", context.server() + " LMTP");
     }
 
     private void reply(Reply reply) {
-        connection.write(reply.toBytes());
+        write(reply.toBytes());
+    }
+
+    private void write(byte[] reply) {
+        dialogue.reply(reply);
+        connection.write(reply);
     }
 
     private void run(Command command) {
@@ -154,7 +180,7 @@ public final class LmtpSession {
         lines.add("SIZE " + context.maxMessage().octets());
         for (int i = 0; i < lines.size(); i++) {
             String separator = i < lines.size() - 1 ? "-" : " ";
-            connection.write(("250" + separator + lines.get(i) + "\r\n").getBytes(US_ASCII));
+            write(("250" + separator + lines.get(i) + "\r\n").getBytes(US_ASCII));
         }
     }
 
@@ -177,6 +203,7 @@ public final class LmtpSession {
         connection.startTls();
         input.discard();
         isEncrypted = true;
+        dialogue.note("TLS begins");
     }
 
     /** Whether this client may report others. What it reports does not change that. */
@@ -248,6 +275,7 @@ public final class LmtpSession {
                         .orElseThrow(() ->
                                 new RefusedException(550, "5.1.1", "No such user: " + address));
         current.recipients().add(new Envelope.Accepted(address, recipient));
+        updateDialogue();
         reply(Reply.ok("2.1.5", "OK"));
     }
 
@@ -282,7 +310,7 @@ public final class LmtpSession {
         }
         reply(new Reply(354, "", "End with a dot on a line of its own"));
         try (IncomingMessage message = newMessage()) {
-            input.readData(message::write);
+            dialogue.message(input::readData, message::write);
             deliver(message);
         }
     }
@@ -303,12 +331,12 @@ public final class LmtpSession {
         try {
             requireRecipients();
         } catch (RefusedException refused) {
-            input.readChunk(bdat.size(), (_, _) -> {});
+            dialogue.message(sink -> input.readChunk(bdat.size(), sink), (_, _) -> {});
             throw refused;
         }
         IncomingMessage message = chunks == null ? newMessage() : chunks;
         chunks = message;
-        input.readChunk(bdat.size(), message::write);
+        dialogue.message(sink -> input.readChunk(bdat.size(), sink), message::write);
         if (bdat.isLast()) {
             deliver(message);
         } else {
@@ -381,6 +409,9 @@ public final class LmtpSession {
     }
 
     private void endTransaction() {
+        if (envelope != null) {
+            dialogue.endTransaction();
+        }
         envelope = null;
         IncomingMessage unfinished = chunks;
         chunks = null;

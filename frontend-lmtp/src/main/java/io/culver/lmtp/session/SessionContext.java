@@ -4,6 +4,7 @@ import io.culver.lmtp.store.MailStore;
 import io.culver.model.DataSize;
 import io.culver.model.Network;
 import io.culver.model.OpId;
+import io.culver.proto.dialogue.DialogueRules;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -28,5 +29,6 @@ public record SessionContext(
         List<Network> proxies,
         MailStore store,
         Deliveries deliveries,
+        DialogueRules dialogues,
         Supplier<OpId> ids,
         Clock clock) {}

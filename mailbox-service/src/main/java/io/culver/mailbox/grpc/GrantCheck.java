@@ -13,6 +13,7 @@ import io.culver.proto.log.AuditLine;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
+import io.culver.proto.mailbox.v1.DialoguesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.trust.Caller;
 import io.culver.proto.trust.GrantHeader;
@@ -38,7 +39,7 @@ import java.util.function.Consumer;
  * whose methods are limited by {@link io.culver.proto.trust.MethodCallers}.
  */
 public final class GrantCheck implements ServerInterceptor {
-    /** What front ends may call without a grant: the methods with which users log in. */
+    /** What front ends may call without a grant: the methods that they need before a login. */
     static final Set<MethodDescriptor<?, ?>> WITHOUT_GRANT =
             Set.of(
                     AdmissionGrpc.getBeginAttemptMethod(),
@@ -46,6 +47,7 @@ public final class GrantCheck implements ServerInterceptor {
                     AdmissionGrpc.getJudgeStrangerMethod(),
                     AdmissionGrpc.getAddStrangerMethod(),
                     DirectoryGrpc.getLogInMethod(),
+                    DialoguesGrpc.getFollowMethod(),
                     DirectoryGrpc.getAuthenticateMethod(),
                     DirectoryGrpc.getBeginScramMethod(),
                     DirectoryGrpc.getRenewMethod());

@@ -11,6 +11,8 @@ import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
+import io.culver.proto.dialogue.DialogueRules;
+import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.AnnounceRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
@@ -66,6 +68,11 @@ public final class PeerNodes implements Peers {
     @Override
     public void onMove(Runnable listener) {
         listeners.add(listener);
+    }
+
+    @Override
+    public Runnable follow(DialogueRules rules) {
+        return RuleStreams.open(nodes, rules)::close;
     }
 
     @Override

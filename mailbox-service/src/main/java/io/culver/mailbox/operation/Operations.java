@@ -13,10 +13,13 @@ public final class Operations {
                     new OperationType(DisableAccount.class),
                     new OperationType(EnableAccount.class),
                     new OperationType(EndSessions.class),
+                    new OperationType(ListDialogues.class),
                     new OperationType(ListGroups.class),
                     new OperationType(RemoveFromGroup.class),
                     new OperationType(RenameAccount.class),
                     new OperationType(RestoreMailboxes.class),
+                    new OperationType(StartDialogue.class),
+                    new OperationType(StopDialogue.class),
                     new OperationType(UndeleteAccount.class),
                     new OperationType(UndeleteMessages.class));
 

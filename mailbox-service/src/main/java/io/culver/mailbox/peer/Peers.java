@@ -3,6 +3,7 @@ package io.culver.mailbox.peer;
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.proto.dialogue.DialogueRules;
 
 /** The other nodes of the mailbox service. */
 public interface Peers {
@@ -50,6 +51,11 @@ public interface Peers {
      * false if nothing was due. Fails with {@code UNAVAILABLE} if that node cannot be reached.
      */
     boolean sweep(AccountId account);
+
+    /** Keeps adding the other nodes' rules for dialogues to these; returns what ends that. */
+    default Runnable follow(DialogueRules rules) {
+        return () -> {};
+    }
 
     /** Registers a listener that is called whenever the set of nodes changes. */
     void onMove(Runnable listener);

@@ -1,9 +1,14 @@
 package io.culver.mailbox.grpc;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
@@ -19,6 +24,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.proto.IdCodec;
+import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
@@ -47,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 /** Two nodes with one store: the second announces its changes to the first. */
 class PeerNodesTest {
@@ -123,6 +130,31 @@ class PeerNodesTest {
         long took = System.nanoTime() - begin;
         assertTrue(
                 took < MailboxLimits.WATCH_CHECK_INTERVAL.toNanos() / 2, "found only by polling");
+    }
+
+    @Test
+    void bothNodesLogANotificationBetweenThem() {
+        var logger = (Logger) LoggerFactory.getLogger(ChangeLine.LOGGER);
+        var lines = new ListAppender<ILoggingEvent>();
+        lines.list = new CopyOnWriteArrayList<>();
+        lines.start();
+        logger.addAppender(lines);
+        logger.setLevel(Level.DEBUG);
+        try {
+            create("one", toSecond);
+            for (String step : List.of("sent to", "received from")) {
+                String line =
+                        "Change " + step + " another node[account=\"" + ACCOUNT + "\", change=\"";
+                eventually(() ->
+                        lines.list.stream()
+                                .anyMatch(it ->
+                                        (it.getMessage() + it.getKeyValuePairs())
+                                                .startsWith(line)));
+            }
+        } finally {
+            logger.setLevel(null);
+            logger.detachAppender(lines);
+        }
     }
 
     @Test

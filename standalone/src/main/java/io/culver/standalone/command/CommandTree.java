@@ -25,6 +25,7 @@ public final class CommandTree {
                     MessageCommand.class,
                     SearchCommand.class,
                     SessionCommand.class,
+                    DialogueCommand.class,
                     SieveCommand.class,
                     LimitCommand.class,
                     GroupCommand.class,

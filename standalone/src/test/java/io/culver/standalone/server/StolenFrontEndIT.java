@@ -25,6 +25,7 @@ import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
+import io.culver.proto.mailbox.v1.DialoguesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.GroupAdministrationGrpc;
@@ -102,6 +103,7 @@ class StolenFrontEndIT {
             List.of(
                     AdmissionGrpc.getServiceDescriptor(),
                     WeightsGrpc.getServiceDescriptor(),
+                    DialoguesGrpc.getServiceDescriptor(),
                     SweepingGrpc.getServiceDescriptor(),
                     DirectoryGrpc.getServiceDescriptor(),
                     MailboxesGrpc.getServiceDescriptor(),
@@ -267,7 +269,7 @@ class StolenFrontEndIT {
             Set<String> open = new TreeSet<>();
             for (var method : methods()) {
                 String name = method.getFullMethodName();
-                if (LOGINS.contains(name) || name.endsWith("Weights/Follow")) {
+                if (LOGINS.contains(name) || name.matches(".*(Weights|Dialogues)/Follow")) {
                     continue;
                 }
                 for (Octets token : List.of(Octets.EMPTY, ofEve, expired)) {

@@ -19,10 +19,13 @@ final class ClientId {
 
     private final Map<String, String> values = new TreeMap<>();
 
+    static boolean isLogged(String name) {
+        return LOGGED.contains(name.toLowerCase(Locale.ROOT));
+    }
+
     void add(String name, String value) {
-        String field = name.toLowerCase(Locale.ROOT);
-        if (LOGGED.contains(field)) {
-            values.put(field, LogText.of(value, FrontendLimits.ID_LOGGED));
+        if (isLogged(name)) {
+            values.put(name.toLowerCase(Locale.ROOT), LogText.of(value, FrontendLimits.ID_LOGGED));
         }
     }
 

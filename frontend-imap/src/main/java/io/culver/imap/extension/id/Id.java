@@ -9,6 +9,7 @@ import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.imap.wire.Sensitivity;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,11 +39,13 @@ final class Id implements Command.Any<ClientId> {
     }
 
     private static String field(ArgumentReader in, ClientId client) {
-        String name = in.anyText();
+        String name = in.as(Sensitivity.HARMLESS, in::anyText);
         if (name.length() > FrontendLimits.ID_FIELD) {
             throw in.error("a field of at most " + FrontendLimits.ID_FIELD + " octets");
         }
-        String value = in.space().anyText();
+        Sensitivity sensitivity =
+                ClientId.isLogged(name) ? Sensitivity.HARMLESS : Sensitivity.SECRET;
+        String value = in.space().as(sensitivity, in::anyText);
         if (value.length() > FrontendLimits.ID_VALUE) {
             throw in.error("a value of at most " + FrontendLimits.ID_VALUE + " octets");
         }

@@ -1,0 +1,116 @@
+package io.culver.proto.dialogue;
+
+import io.culver.proto.mailbox.v1.DialogueRulesApplied;
+import io.culver.proto.mailbox.v1.DialoguesGrpc;
+import io.culver.proto.mailbox.v1.KnownDialogueRules;
+import io.culver.proto.routing.Nodes;
+import io.grpc.Context;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Adds the rules of all mailbox nodes to those of this process, over one stream from each. The
+ * streams are silent while no rule changes.
+ */
+public final class RuleStreams implements AutoCloseable {
+
+    private static final int RETRY_SECONDS = 5;
+
+    private final Nodes nodes;
+    private final DialogueRules rules;
+    private final Context.CancellableContext calls = Context.ROOT.withCancellation();
+
+    /** Opens the streams, and handles their responses. */
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+
+    private final Set<String> open = ConcurrentHashMap.newKeySet();
+
+    /** Nodes of 6afb5745 and earlier. They are asked again when the ready nodes change. */
+    private final Set<String> earlier = ConcurrentHashMap.newKeySet();
+
+    private RuleStreams(Nodes nodes, DialogueRules rules) {
+        this.nodes = nodes;
+        this.rules = rules;
+    }
+
+    /** Follows the nodes that are ready, now or later. */
+    public static RuleStreams open(Nodes nodes, DialogueRules rules) {
+        var streams = new RuleStreams(nodes, rules);
+        nodes.ring().listen(streams::nodesChanged);
+        streams.openAfter(0);
+        return streams;
+    }
+
+    private void nodesChanged() {
+        earlier.clear();
+        openAfter(0);
+    }
+
+    private void openAfter(int seconds) {
+        later(this::openMissing, seconds);
+    }
+
+    private void later(Runnable task, int seconds) {
+        try {
+            var _ = thread.schedule(task, seconds, TimeUnit.SECONDS);
+        } catch (RejectedExecutionException _) {
+            // This process is shutting down.
+        }
+    }
+
+    private void openMissing() {
+        for (String node : nodes.ring().ready()) {
+            if (!earlier.contains(node) && open.add(node)) {
+                calls.run(() -> new Stream(node));
+            }
+        }
+    }
+
+    private final class Stream implements StreamObserver<KnownDialogueRules> {
+
+        private final String node;
+        private final StreamObserver<DialogueRulesApplied> confirmations;
+
+        Stream(String node) {
+            this.node = node;
+            this.confirmations = DialoguesGrpc.newStub(nodes.at(node)).follow(this);
+        }
+
+        @Override
+        public void onNext(KnownDialogueRules known) {
+            later(
+                    () -> {
+                        rules.add(DialogueCodec.decode(known));
+                        confirmations.onNext(DialogueRulesApplied.getDefaultInstance());
+                    },
+                    0);
+        }
+
+        @Override
+        public void onError(Throwable failure) {
+            if (Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED) {
+                earlier.add(node);
+            }
+            onCompleted();
+        }
+
+        @Override
+        public void onCompleted() {
+            open.remove(node);
+            openAfter(RETRY_SECONDS);
+        }
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        calls.close();
+    }
+}
