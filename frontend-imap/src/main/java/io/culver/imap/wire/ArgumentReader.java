@@ -37,7 +37,7 @@ public final class ArgumentReader extends CommandCursor {
     private String tag = "";
     private boolean isUid;
 
-    private int depth;
+    private byte depth; // fits beside the booleans: each command allocates a reader
     private boolean namesNumbers;
     private long highestUid;
 

@@ -19,13 +19,7 @@ abstract sealed class CommandCursor permits ArgumentReader {
     private int precedingOctets;
 
     /** Null unless the command is logged. */
-    private @Nullable Echo echo;
-
-    /** The octets of the current line that the echo has got. */
-    private int echoed;
-
-    /** That of the argument that is being read; null while syntax is. */
-    private @Nullable Sensitivity argument;
+    private @Nullable EchoPosition logged;
 
     CommandCursor(Frame frame) {
         this.frame = frame;
@@ -171,9 +165,9 @@ abstract sealed class CommandCursor permits ArgumentReader {
         if (!isBinary && octets.indexOf('\0') >= 0) {
             throw error("literal without NUL");
         }
-        if (echo != null) {
-            echoRead();
-            echo.literal(frame.literals().get(line), sensitivity());
+        if (logged != null) {
+            logged.advance(text, at);
+            logged.echo.literal(frame.literals().get(line), logged.sensitivity());
         }
         precedingOctets += text.length();
         moveTo(line + 1);
@@ -195,8 +189,11 @@ abstract sealed class CommandCursor permits ArgumentReader {
             throw error("literal");
         }
         LiteralStream stream = frame.stream().orElseThrow(() -> error("literal"));
-        echoRead();
-        return echo == null ? stream : echo.message(stream);
+        if (logged == null) {
+            return stream;
+        }
+        logged.advance(text, at);
+        return logged.echo.message(stream);
     }
 
     /** Continues with the rest of the command after a streamed literal. */
@@ -210,55 +207,47 @@ abstract sealed class CommandCursor permits ArgumentReader {
         line = other;
         text = frame.lines().get(other);
         at = 0;
-        echoed = 0;
+        if (logged != null) {
+            logged.echoed = 0;
+        }
     }
 
     /** Passes the command to an echo: what has been read, and the rest as it is read. */
     public final void echoTo(Echo receiver) {
-        echo = receiver;
+        logged = new EchoPosition(receiver);
     }
 
     /** Reads an argument that the echo gets with this sensitivity, whatever {@code read} says. */
     public final <T> T as(Sensitivity sensitivity, Supplier<T> read) {
-        if (echo == null || argument != null) {
+        EchoPosition position = logged;
+        if (position == null || position.argument != null) {
             return read.get();
         }
-        echoRead();
-        argument = sensitivity;
+        position.advance(text, at);
+        position.argument = sensitivity;
         try {
             return read.get();
         } finally {
-            echoRead();
-            argument = null;
+            position.advance(text, at);
+            position.argument = null;
         }
-    }
-
-    private void echoRead() {
-        if (echo != null && at > echoed) {
-            echo.piece(text.subSequence(echoed, at), sensitivity());
-            echoed = at;
-        }
-    }
-
-    private Sensitivity sensitivity() {
-        return argument == null ? Sensitivity.HARMLESS : argument;
     }
 
     /** Ends the echo, as nothing more of the command is read. */
     public final void endEcho() {
-        Echo ended = echo;
-        if (ended == null) {
+        if (logged == null) {
             return;
         }
         boolean isComplete = isAtEnd();
-        echoRead();
+        logged.advance(text, at);
+        Echo ended = logged.echo;
         if (!isComplete) {
             ended.piece(text.subSequence(at, text.length()), Sensitivity.SECRET);
         } else if (frame.stream().isPresent()) {
             var _ = ended.message(frame.stream().get());
         }
         ended.end();
-        echo = null;
+        logged = null;
     }
 
     /** Reads digit by digit, without creating a string: a set may contain thousands of numbers. */
