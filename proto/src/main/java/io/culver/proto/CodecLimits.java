@@ -1,6 +1,6 @@
 package io.culver.proto;
 
-/** Limits on the messages that codecs accept. Encoders keep them, decoders check them. */
+/** Limits on protobuf messages. Encoders stay within them, and decoders check them. */
 final class CodecLimits {
     /** Nesting of SEARCH keys: twice what a front end accepts. */
     static final int CRITERIA_DEPTH = 64;

@@ -24,8 +24,8 @@ import org.apache.commons.io.file.PathUtils;
 import org.eclipse.angus.mail.iap.ProtocolException;
 
 /**
- * Uses a server with an embedded store as clients do, while the JVM records the classes and methods
- * that this needs. Later starts read the record instead of finding out again (JEP 514).
+ * Starts a server and uses it as clients do, while the JVM records the classes and methods that it
+ * needs. Later starts are faster with this record, the AOT cache (JEP 514).
  */
 public final class TrainingRun {
     private static final int IMPORTED_MESSAGES = 20;
@@ -34,10 +34,10 @@ public final class TrainingRun {
     private TrainingRun() {}
 
     /**
-     * Uses the server by IMAP, and by commands.
+     * Uses the server by IMAP and by operators' commands.
      *
-     * @param arguments for how many seconds busy clients use the server; then the command that runs
-     *     {@link TrainingCommands} in a JVM that makes a record for commands
+     * @param arguments the seconds of load from clients, then the command line that starts {@link
+     *     TrainingCommands}, which makes a separate record
      */
     public static void main(String[] arguments) throws IOException, ProtocolException {
         Duration load = Duration.ofSeconds(Integer.parseInt(arguments[0]));

@@ -39,7 +39,7 @@ final class InputQueue {
         start();
     }
 
-    /** Adds all inputs before the first of them is handled. */
+    /** Adds the inputs at once: none is handled until all are queued. */
     synchronized void addAll(Collection<Input> inputs) {
         if (!inputs.isEmpty()) {
             queue.addAll(inputs);
@@ -55,7 +55,7 @@ final class InputQueue {
         isPaused = true;
     }
 
-    /** Ends a pause with this input, before all others. No effect without a pause. */
+    /** If paused, continues with this input first. Otherwise drops it. */
     synchronized void resume(Input first) {
         if (isPaused) {
             isPaused = false;
@@ -64,7 +64,7 @@ final class InputQueue {
         }
     }
 
-    /** Adds an input, and ends a pause with it. */
+    /** If paused, continues with this input first. Otherwise adds it last. */
     synchronized void interrupt(Input input) {
         if (isPaused) {
             resume(input);
@@ -73,7 +73,7 @@ final class InputQueue {
         }
     }
 
-    /** Adds an input before all others, and ends a pause with it. */
+    /** Adds an input before all others, and ends any pause. */
     synchronized void addFirst(Input input) {
         isPaused = false;
         queue.addFirst(input);

@@ -65,13 +65,13 @@ public final class MailboxView implements MessageResolver {
 
     /**
      * One range with all messages that the client knows, including expunged ones that it still
-     * counts. The store has no other messages in it, as new ones get higher UIDs.
+     * counts. The store has no other messages in this range, as new ones get higher UIDs.
      */
     public UidSet span() {
         return messages.span();
     }
 
-    /** The part of these UIDs that has one page of their messages. RFC 9394 §3.3 */
+    /** One page of the messages with these UIDs, as UID ranges. RFC 9394 §3.3 */
     public UidSet page(UidSet uids, PartialRange page) {
         long count = count(uids);
         return messages.slice(uids, page.begin(count), page.end(count));
@@ -81,7 +81,7 @@ public final class MailboxView implements MessageResolver {
         return messages.contains(uid);
     }
 
-    /** Whether there may be a message of this UID that has not been announced. */
+    /** Whether this UID may belong to a new message that has not been announced. */
     public boolean mayLack(long uid) {
         return uid >= messages.next();
     }
@@ -92,8 +92,8 @@ public final class MailboxView implements MessageResolver {
     }
 
     /**
-     * The same for a UID as an unsigned integer, with null for empty: for loops over whole
-     * mailboxes.
+     * As {@link #number}, but takes an unsigned UID and returns null for empty. For loops over
+     * whole mailboxes.
      */
     public @Nullable MessageNumber numberOrNull(int uid) {
         return messages.number(Integer.toUnsignedLong(uid));
@@ -110,8 +110,8 @@ public final class MailboxView implements MessageResolver {
     }
 
     /**
-     * The UIDs of a message set. Some may have no message. A set of UIDs ends at the highest
-     * message that the client knows.
+     * The UIDs of a message set. Some may have no message. Ranges of UIDs are cut off at the
+     * highest message that the client knows.
      *
      * @throws ImapSyntaxException if a message number is above {@link #exists}
      */
@@ -234,7 +234,8 @@ public final class MailboxView implements MessageResolver {
     }
 
     /**
-     * Keeps expunged messages in the view until {@link #expungeHeld}, as EXPUNGE is not allowed.
+     * Keeps expunged messages in the view until {@link #expungeHeld}. For times when no EXPUNGE may
+     * be sent.
      */
     public void holdExpunges(UidSet expunged) {
         sync.holdExpunges(known(expunged));

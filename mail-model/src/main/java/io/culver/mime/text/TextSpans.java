@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Finds the ranges of a message that contain searchable text: its header, text parts, and the
- * headers of embedded messages. All but the message's own header are limited to {@link
- * MimeLimits#SEARCHED_OCTETS_MAX} together.
+ * headers of embedded messages. Together they have at most {@link MimeLimits#SEARCHED_OCTETS_MAX}
+ * of text, not counting the message's own header.
  */
 public final class TextSpans {
     /** Ranges with a smaller gap are joined: reading the gap costs less than another read. */

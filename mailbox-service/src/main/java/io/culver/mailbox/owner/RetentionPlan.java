@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides what a checkpoint keeps of the past: older checkpoints as bases, and archives of the
- * entries after them. The state at any time since the first base can be restored from the newest
- * base before that time and the entries that follow.
+ * Decides what a checkpoint keeps of the past: older checkpoints ("bases"), and archives of the log
+ * entries after them. An earlier state is restored from the newest base before it and the entries
+ * that follow.
  *
  * @param swept contents that were expunged up to this change have been deleted
  * @param freed objects that are not needed once the checkpoint is installed
@@ -32,7 +32,7 @@ record RetentionPlan(
      *
      * @param next sequence number of the new checkpoint
      * @param swept the past up to this change need not be kept
-     * @param interval between two bases
+     * @param interval the shortest time between two bases
      */
     static RetentionPlan of(
             InstalledCheckpoint before, ModSeq next, ModSeq swept, Duration interval) {
@@ -82,8 +82,8 @@ record RetentionPlan(
     }
 
     /**
-     * Index of the first base to keep: the newest one from which the whole retention can be
-     * restored, or a later one if there are too many archives. Negative if nothing can be dropped.
+     * Index of the first base to keep: the newest one that is not after {@code swept}, or a later
+     * one if there are too many archives. Negative if nothing can be dropped.
      */
     private static int firstKept(List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept) {
         int excess = archives.size() - RetentionLimits.ARCHIVES;
@@ -97,12 +97,12 @@ record RetentionPlan(
         return first;
     }
 
-    /** Whether the past can be dropped up to a later change than before. */
+    /** Whether this plan drops more of the past than {@code before} did. */
     boolean sweepsBeyond(InstalledCheckpoint before) {
         return swept.isAfter(before.retained().swept());
     }
 
-    /** This plan with other archives; those in {@code merged} are freed. */
+    /** This plan with {@code others} as its archives, and with {@code merged} freed. */
     RetentionPlan with(List<Archive> others, List<ObjectId> merged) {
         List<ObjectId> all = new ArrayList<>(freed);
         all.addAll(merged);
@@ -114,7 +114,7 @@ record RetentionPlan(
      *
      * @param unused objects of {@code before} that the new checkpoint does not reuse. Those that
      *     the newest base needs are kept with it; the others are freed. Older bases need no check:
-     *     an object that one of them and {@code before} use is used by the newest base, too.
+     *     if an older base and {@code before} share an object, the newest base has it, too.
      */
     RetentionPlan replaced(InstalledCheckpoint before, Set<ObjectId> unused) {
         if (bases.isEmpty()) {

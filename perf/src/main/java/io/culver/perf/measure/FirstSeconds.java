@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/** Restarts the server, and measures the mixture at once, without a warm-up. */
+/** Restarts the server, and measures the load of {@link MixtureRate} at once, without a warm-up. */
 public final class FirstSeconds implements Measure {
     private final Sizes sizes;
     private final List<byte[]> arriving;

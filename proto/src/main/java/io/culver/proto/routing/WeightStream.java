@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Follows the weight of one node while it is connected. Confined to the channel's synchronization
- * context, in which it also reports.
+ * Receives the {@link Weight} of one node while it is connected. Confined to the channel's
+ * synchronization context; the listener is called there, too.
  */
 final class WeightStream implements StreamObserver<NodeWeight> {
     private static final int RETRY_SECONDS = 5;
@@ -22,7 +22,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
     private final LoadBalancer.Helper helper;
     private final Consumer<Weight> listener;
 
-    /** Not that of the thread: the balancer may run within any call. */
+    /** Not the current context: that may belong to any call, and would end the stream with it. */
     private final Context.CancellableContext context = Context.ROOT.withCancellation();
 
     private boolean hasWeight;
@@ -53,7 +53,7 @@ final class WeightStream implements StreamObserver<NodeWeight> {
         });
     }
 
-    /** A node that reports no weight has the full one. */
+    /** A node that has not reported a weight gets the full weight. */
     @Override
     public void onError(Throwable failure) {
         whileOpen(() -> {

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Deletes indexes that were unused for days and have a copy. Most belong to accounts that moved to
- * other nodes, which this node is not notified of. An index that is newer than its copy stays,
+ * other nodes: a node is not notified of such a move. An index that is newer than its copy stays,
  * because the difference would have to be indexed again.
  */
 public final class UnusedIndexes {

@@ -17,18 +17,18 @@ public final class IndexFields {
     public static final String FORMAT = "8";
 
     /**
-     * The format of an index that has messages with {@link #UNLISTED}. Versions that would miss
-     * their text do not know it, and rebuild the index.
+     * The format of an index that has messages with {@link #UNLISTED}. Earlier versions of Culver
+     * would miss text in these messages; the unknown format makes them rebuild the index.
      */
     static final String FORMAT_WITH_UNLISTED = "9";
 
     /**
-     * To be increased when a message is decoded or folded to another text. Messages of an earlier
-     * version stay searchable while they are indexed again.
+     * Increase this when a change to decoding or case folding alters the indexed text. Messages
+     * indexed by an earlier version stay searchable while they are indexed again.
      */
     static final long DECODER_VERSION = 1;
 
-    /** Doc values: the {@link #DECODER_VERSION} that indexed the message; none before the first. */
+    /** Doc values: the {@link #DECODER_VERSION} that indexed the message; absent means 0. */
     static final String DECODER = "decoder";
 
     /** Term: the email id, by which documents are replaced. */
@@ -39,8 +39,8 @@ public final class IndexFields {
 
     /**
      * Terms: each header line as a whole, {@code name: value}, case-folded. The lines of one field
-     * name are neighbours in the dictionary, which is scanned for substrings. Headers of MIME parts
-     * follow {@link #NAMELESS}.
+     * name are neighbours in the dictionary, which is scanned for substrings. Header lines of MIME
+     * parts have the prefix {@link #NAMELESS}.
      */
     public static final String HEADER = "header";
 
@@ -72,13 +72,14 @@ public final class IndexFields {
     public static final String BODY = "body";
 
     /**
-     * Term: {@link #BODY}, if the body has too many terms, so that {@link #BODY_TERMS} and {@link
-     * #BODY_PAIRS} lack some. Each search reads such a body. Few messages have one.
+     * Term: marks a message whose body has too many terms to list them all in {@link #BODY_TERMS}
+     * and {@link #BODY_PAIRS}. Each search reads such a body; they are rare. The term's text is the
+     * name {@link #BODY}.
      */
     public static final String UNLISTED = "unlisted";
 
     /**
-     * Doc values: {@link SkippedDocuments} of messages with documents that could not be read
+     * Doc values: {@link SkippedDocuments} of messages with attachments that could not be read
      * completely.
      */
     static final String SKIPPED = "skipped";

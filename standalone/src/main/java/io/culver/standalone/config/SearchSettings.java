@@ -4,7 +4,7 @@ import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 import java.time.Duration;
 
-/** The search service. */
+/** The settings of the search service: {@code culver.search}. */
 @Singleton
 public record SearchSettings(
         @Property(name = "culver.search.address") String address,

@@ -29,7 +29,7 @@ public final class Postfix implements AutoCloseable {
     /**
      * Starts a Postfix that delivers all mail for example.org to Culver.
      *
-     * @param directory an empty one, in directories that others may enter
+     * @param directory empty; the user postfix must be able to enter its parents
      * @param lmtpPort where Culver takes mail
      */
     public Postfix(Path directory, int lmtpPort) throws IOException, InterruptedException {
@@ -46,7 +46,7 @@ public final class Postfix implements AutoCloseable {
     /**
      * Starts a Postfix that sends mail for other domains to a sink.
      *
-     * @param lines further ones for {@code main.cf}
+     * @param lines additional lines for {@code main.cf}
      */
     public Postfix(Path directory, String lines, SmtpSink outside)
             throws IOException, InterruptedException {
@@ -79,7 +79,7 @@ public final class Postfix implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(new Thread(master::destroy));
     }
 
-    /** Whether the program is there, and this process may start it. */
+    /** Whether Postfix is installed, and this process runs as root. */
     public static boolean isUsable() {
         return Files.isExecutable(PROGRAMS.resolve("master"))
                 && "root".equals(System.getProperty("user.name"));

@@ -10,7 +10,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 
-/** DELETEACL: removes an identifier from a list. RFC 4314 §3.2 */
+/** DELETEACL: removes an identifier from a mailbox's ACL. RFC 4314 §3.2 */
 final class DeleteAcl implements Command.Authenticated<DeleteAcl.Request> {
 
     record Request(MailboxName mailbox, WrittenIdentifier identifier) {}
