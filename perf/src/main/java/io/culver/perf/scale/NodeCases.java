@@ -15,12 +15,15 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
-/** Clusters of 1, 2, 4 and more mailbox nodes, each with as many front ends. */
+/** Clusters of 1, 2, 4 and more mailbox nodes, each with as many front ends or two. */
 final class NodeCases {
     /**
      * What the machine serves for all nodes. Beyond it, deliveries would displace other commands.
      */
     private static final int RATE_OF_NODE = Trial.isLargeMachine() ? 50 : 15;
+
+    /** Deliveries are rare and cost much: one node needs some 2,000 commands for a steady share. */
+    private static final int SECONDS = Trial.isLargeMachine() ? 40 : 120;
 
     /** Four nodes serve 3.5 times as much as one. */
     private static final double EFFICIENCY = 0.875;
@@ -78,7 +81,7 @@ final class NodeCases {
                 Cost before = Cost.of(cluster);
                 CqlTraffic traffic = cluster.proxy().traffic();
                 Map<String, Long> calls = calls(cluster);
-                Figures figures = load.measure(name(nodes), trial.seconds(30, 20));
+                Figures figures = load.measure(name(nodes), trial.seconds(SECONDS, 20));
                 costs.add(Cost.of(cluster).forEach(figures.all().count(), before));
                 Map<String, Long> added = calls(cluster);
                 added.replaceAll((method, count) -> count - calls.getOrDefault(method, 0L));
