@@ -1,17 +1,14 @@
 package io.culver.perf.server;
 
-import java.io.IOException;
+import io.culver.testkit.net.ReservedPort;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 
-/** Finds unused ports on loopback. */
+/** Finds unused ports on loopback, which no connection takes before their server starts. */
 final class FreePort {
     private FreePort() {}
 
-    static InetSocketAddress next() throws IOException {
-        try (var socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            return new InetSocketAddress(socket.getInetAddress(), socket.getLocalPort());
-        }
+    static InetSocketAddress next() {
+        return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ReservedPort.next());
     }
 }
