@@ -8,8 +8,8 @@ culver:
   store: embedded
   # The directory for the embedded store, search indexes and the administration token.
   data: data
-  # Whether a process with a single role warms up for a few seconds before it is ready. Otherwise its
-  # first requests are slow.
+  # Whether the process warms up for a few seconds: one with a single role before it is ready, one with
+  # all roles afterwards. Otherwise its first requests are slow.
   warm-up: true
 
   imap:
@@ -273,6 +273,9 @@ culver:
   embedded:
     # The memory for the store's block cache, in MiB.
     cache-mebibytes: 64
+    # Whether a store that an earlier version created gets the latest format. New mail is then
+    # downloaded faster, and earlier versions refuse the store.
+    upgrade-format: false
 
   cassandra:
     # Comma-separated host:port.

@@ -1,8 +1,8 @@
 package io.culver.mime;
 
 import io.culver.model.RawText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -21,8 +21,37 @@ public record HeaderBlock(List<HeaderField> fields) {
         return of(header, "");
     }
 
-    /** As {@link #of(byte[])}, but only the fields whose names begin like this, ignoring case. */
-    public static HeaderBlock of(byte[] header, String beginning) {
+    /**
+     * As {@link #of(byte[])}, but only the fields whose names begin like one of these, in any case.
+     */
+    public static HeaderBlock of(byte[] header, String... beginnings) {
+        return read(header, (start, end) -> isNamedAny(header, start, end, beginnings));
+    }
+
+    /** As {@link #of(byte[])}, but only the first field of each of these names, in any case. */
+    public static HeaderBlock firstOf(byte[] header, String... names) {
+        boolean[] isFound = new boolean[names.length];
+        return read(
+                header,
+                (start, end) -> {
+                    for (int i = 0; i < names.length; i++) {
+                        if (!isFound[i]
+                                && isNamed(header, start, end, names[i])
+                                && isColon(header, start + names[i].length(), end)) {
+                            isFound[i] = true;
+                            return true;
+                        }
+                    }
+                    return false;
+                });
+    }
+
+    /** Decides by its lines whether a field is parsed. */
+    private interface Choice {
+        boolean includes(int start, int end);
+    }
+
+    private static HeaderBlock read(byte[] header, Choice choice) {
         var fields = new ArrayList<HeaderField>();
         int length = Math.min(header.length, MimeLimits.HEADER_OCTETS_MAX);
         int lines = 0;
@@ -36,7 +65,7 @@ public record HeaderBlock(List<HeaderField> fields) {
             if (isBlank(header, start, end)) {
                 break;
             }
-            if (isNamed(header, start, end, beginning)) {
+            if (choice.includes(start, end)) {
                 field(header, start, end).ifPresent(fields::add);
             }
             start = end;
@@ -64,17 +93,37 @@ public record HeaderBlock(List<HeaderField> fields) {
         return fields.stream().filter(field -> field.isNamed(name));
     }
 
+    private static boolean isColon(byte[] header, int from, int end) {
+        int at = from;
+        while (at < end && isSpace(header[at])) { // obs-optional, RFC 5322 §4.5.8
+            at++;
+        }
+        return at < end && header[at] == ':';
+    }
+
+    private static boolean isNamedAny(byte[] header, int start, int end, String[] beginnings) {
+        for (String beginning : beginnings) {
+            if (isNamed(header, start, end, beginning)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static boolean isNamed(byte[] header, int start, int end, String beginning) {
         if (end - start < beginning.length()) {
             return false;
         }
         for (int i = 0; i < beginning.length(); i++) {
-            if (Character.toLowerCase(header[start + i])
-                    != Character.toLowerCase(beginning.charAt(i))) {
+            if (lowerCase(header[start + i]) != lowerCase(beginning.charAt(i))) {
                 return false;
             }
         }
         return true;
+    }
+
+    private static int lowerCase(int ascii) {
+        return ascii >= 'A' && ascii <= 'Z' ? ascii - 'A' + 'a' : ascii;
     }
 
     private static Optional<HeaderField> field(byte[] header, int start, int end) {
@@ -91,12 +140,8 @@ public record HeaderBlock(List<HeaderField> fields) {
         if (!isField || nameLength == 0 || nameLength > MimeLimits.FIELD_NAME_OCTETS_MAX) {
             return Optional.empty();
         }
-        String name = RawText.of(copy(header, start, nameEnd)).octets();
+        String name = new String(header, start, nameLength, StandardCharsets.US_ASCII);
         return Optional.of(new HeaderField(name, unfold(header, colon + 1, end)));
-    }
-
-    private static byte[] copy(byte[] octets, int from, int to) {
-        return Arrays.copyOfRange(octets, from, to);
     }
 
     private static RawText unfold(byte[] header, int start, int end) {
@@ -118,15 +163,11 @@ public record HeaderBlock(List<HeaderField> fields) {
                 value[length++] = octet == 0 || octet == '\r' ? (byte) ' ' : octet;
             }
         }
-        return RawText.of(Arrays.copyOf(value, length));
+        return new RawText(new String(value, 0, length, StandardCharsets.ISO_8859_1));
     }
 
     private static int endOfLine(byte[] header, int from, int length) {
-        int at = from;
-        while (at < length && header[at] != '\n') {
-            at++;
-        }
-        return Math.min(at + 1, length);
+        return Math.min(OctetScan.find(header, from, length, '\n') + 1, length);
     }
 
     private static boolean isBlank(byte[] header, int start, int end) {

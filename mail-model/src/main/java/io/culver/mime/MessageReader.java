@@ -17,6 +17,23 @@ import java.util.Optional;
 public final class MessageReader {
     private static final byte[] DASHES = {'-', '-'};
 
+    /**
+     * How the names of the fields for envelope and structure begin. Most of a header are others.
+     */
+    private static final String[] FIELDS = {
+        "Content-",
+        "Date",
+        "Subject",
+        "From",
+        "Sender",
+        "Reply-To",
+        "To",
+        "Cc",
+        "Bcc",
+        "In-Reply-To",
+        "Message-ID"
+    };
+
     private final PartStack parts = new PartStack();
     private final PreviewText preview = new PreviewText();
 
@@ -48,10 +65,7 @@ public final class MessageReader {
         int at = offset;
         int end = offset + length;
         while (at < end) {
-            int stop = at;
-            while (stop < end && octets[stop] != '\n') {
-                stop++;
-            }
+            int stop = OctetScan.find(octets, at, end, '\n');
             boolean ends = stop < end;
             stop += ends ? 1 : 0;
             take(octets, at, stop - at);
@@ -145,7 +159,7 @@ public final class MessageReader {
         headersLeft -= octets.length;
         header.clear(Math.min(MimeLimits.HEADER_OCTETS_MAX, headersLeft));
         headerMark = 0;
-        var fields = HeaderBlock.of(octets);
+        var fields = HeaderBlock.of(octets, FIELDS);
         if (parts.atRoot()) {
             sentDate = fields.value("Date").flatMap(SentDate::of);
             if (at <= MimeLimits.KEPT_HEADER_OCTETS_MAX) {

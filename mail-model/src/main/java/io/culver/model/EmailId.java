@@ -10,4 +10,17 @@ public record EmailId(long value) {
             throw new IllegalArgumentException("email id out of range: " + value);
         }
     }
+
+    /**
+     * Written out: a record's own is slow until it is fully compiled, and each download calls it.
+     */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof EmailId that && value == that.value;
+    }
 }

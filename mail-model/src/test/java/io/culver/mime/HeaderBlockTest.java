@@ -32,6 +32,15 @@ class HeaderBlockTest {
         assertEquals(most, value.length());
     }
 
+    @Test
+    void parsesOnlyTheFirstFieldOfEachWantedName() {
+        String header = "Received-SPF: no\nreceived : a\n b\nReceived: c\nTo: d\nDate:e\n\nCc: f";
+        assertEquals(
+                of("received: a b\nDate: e\n"),
+                HeaderBlock.firstOf(
+                        header.getBytes(StandardCharsets.ISO_8859_1), "Date", "Received", "Cc"));
+    }
+
     private static HeaderBlock of(String header) {
         return HeaderBlock.of(header.getBytes(StandardCharsets.ISO_8859_1));
     }

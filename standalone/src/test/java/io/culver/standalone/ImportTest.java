@@ -2,17 +2,40 @@ package io.culver.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.transfer.grpc.ServiceConnection;
+import io.culver.transfer.mail.ImportReport;
+import io.culver.transfer.mail.MailImport;
+import io.culver.transfer.mailfile.MailSource;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
@@ -20,10 +43,12 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code culver import} with files: order, repetition, and what it reports. */
 class ImportTest {
-    private static final int MESSAGES = 700;
+    private static final int MESSAGES = 2_700;
 
     @TempDir private Path data;
 
@@ -39,6 +64,100 @@ class ImportTest {
             assertEquals(report(0, MESSAGES), run(service, whole));
             assertEquals(IntStream.range(0, MESSAGES).boxed().toList(), numbers(server));
         }
+    }
+
+    @Test
+    void readsOnlyMessagesOfTheSameSizeForASmallImport() throws IOException {
+        Path service = data.resolve("service");
+        try (CulverServer _ = Commands.serve(service);
+                AdministrationClient client = AdministrationClient.open(service)) {
+            var _ = Commands.addAccount(client, "ada");
+            assertEquals(report(MESSAGES, 0), run(service, mbox("whole", MESSAGES)));
+            var described = new AtomicInteger();
+
+            ImportReport report =
+                    importWatched(
+                            client,
+                            mbox("one", 1),
+                            request -> {
+                                if (request instanceof DescribeRequest describe) {
+                                    described.addAndGet(describe.getEmailIdsCount());
+                                }
+                            });
+
+            assertEquals(1, report.alreadyThere());
+            assertEquals(1, described.get());
+        }
+    }
+
+    /** The connection ends while batches are committed, stored and transferred. */
+    @ParameterizedTest
+    @ValueSource(ints = {2, 11, 22})
+    void continuesAnImportThatWasCutOffWithoutLossOrDoubles(int requests) throws IOException {
+        Path service = data.resolve("service");
+        try (CulverServer server = Commands.serve(service);
+                AdministrationClient client = AdministrationClient.open(service)) {
+            var _ = Commands.addAccount(client, "ada");
+            Path whole = mbox("whole", MESSAGES);
+            var left = new AtomicInteger(requests);
+            Consumer<Object> cut =
+                    request -> {
+                        if (request instanceof ImportRequest && left.decrementAndGet() <= 0) {
+                            throw new MailException(MailError.UNAVAILABLE, "cut off");
+                        }
+                    };
+            assertThrows(MailException.class, () -> importWatched(client, whole, cut));
+
+            String _ = run(service, whole);
+
+            assertEquals(IntStream.range(0, MESSAGES).boxed().toList(), numbers(server));
+        }
+    }
+
+    private static ImportReport importWatched(
+            AdministrationClient client, Path file, Consumer<Object> requests) throws IOException {
+        var watching =
+                new ClientInterceptor() {
+                    @Override
+                    public <Q, R> ClientCall<Q, R> interceptCall(
+                            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                        return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
+                            @Override
+                            public void sendMessage(Q request) {
+                                try {
+                                    requests.accept(request);
+                                    super.sendMessage(request);
+                                } catch (MailException cut) {
+                                    cancel("cut off", cut);
+                                    throw cut;
+                                }
+                            }
+                        };
+                    }
+                };
+        var connection =
+                new ServiceConnection() {
+                    @Override
+                    public Channel channel() {
+                        return ClientInterceptors.intercept(client.channel(), watching);
+                    }
+
+                    @Override
+                    public AccountId findAccount(LoginName login) {
+                        return client.findAccount(login);
+                    }
+                };
+        AccountId ada = client.findAccount(new LoginName("ada"));
+        var mail =
+                new MailImport(
+                        connection,
+                        ada,
+                        MailboxName.INBOX,
+                        new SecureRandom(),
+                        _ -> {},
+                        (_, _) -> {});
+        var _ = mail.read(MailSource.of(file, Clock.systemUTC()));
+        return mail.report();
     }
 
     @Test

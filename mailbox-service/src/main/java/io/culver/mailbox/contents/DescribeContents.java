@@ -7,6 +7,7 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -43,6 +44,15 @@ public final class DescribeContents {
      */
     public void describe(
             AccountId account, List<EmailId> emails, BiConsumer<EmailId, StoredMeta> out) {
+        describe(account, emails, Set.of(), out);
+    }
+
+    /** The same for a caller that needs only these parts; none means all. */
+    public void describe(
+            AccountId account,
+            List<EmailId> emails,
+            Set<MetaPart> parts,
+            BiConsumer<EmailId, StoredMeta> out) {
         if (emails.size() > MailboxLimits.DESCRIBED_CONTENTS) {
             throw MailboxLimit.DESCRIBED_CONTENTS.refusal();
         }
@@ -53,9 +63,12 @@ public final class DescribeContents {
             MetaPage page =
                     next.isPresent()
                             ? Reads.await(next.get())
-                            : messages.get(account, page(emails, first));
+                            : messages.get(account, page(emails, first), parts);
             end = first + page.covered();
-            next = end < emails.size() ? Optional.of(read(account, emails, end)) : Optional.empty();
+            next =
+                    end < emails.size()
+                            ? Optional.of(read(account, page(emails, end), parts))
+                            : Optional.empty();
             for (EmailId email : emails.subList(first, end)) {
                 StoredMeta meta = page.found().get(email);
                 if (meta != null) {
@@ -101,9 +114,8 @@ public final class DescribeContents {
         return threads.submit(() -> messages.sortKeys(account, page));
     }
 
-    private Future<MetaPage> read(AccountId account, List<EmailId> emails, int first) {
-        List<EmailId> page = page(emails, first);
-        return threads.submit(() -> messages.get(account, page));
+    private Future<MetaPage> read(AccountId account, List<EmailId> page, Set<MetaPart> parts) {
+        return threads.submit(() -> messages.get(account, page, parts));
     }
 
     private static List<EmailId> page(List<EmailId> emails, int first) {

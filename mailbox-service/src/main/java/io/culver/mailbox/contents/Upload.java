@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ContentBlob;
+import io.culver.mailbox.ingest.ContentGroups;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.ingest.StoredChunks;
@@ -11,7 +12,7 @@ import io.culver.mailbox.ingest.ThreadIds;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.NewContent;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
@@ -26,15 +27,16 @@ import io.culver.model.InternalDate;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
-import io.culver.model.Octets;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,11 +54,15 @@ public final class Upload {
     private final Attempt attempt;
     private final RequestFactory request;
     private final PendingWrites writes;
+    private final ContentGroups groups;
     private final List<NewMessage> messages = new ArrayList<>();
     private final List<StoredChunks> chunks = new ArrayList<>();
 
     /** Null before the first message and after the last one. */
     private @Nullable Incoming incoming;
+
+    /** Email ids that are taken for the next messages. */
+    private PrimitiveIterator.OfLong emails = LongStream.empty().iterator();
 
     private long contentsDigest;
     private boolean mayBeCommitted;
@@ -68,6 +74,7 @@ public final class Upload {
         this.attempt = attempt;
         this.request = request;
         writes = new PendingWrites(services.threads());
+        groups = new ContentGroups(services.store().messages(), account, writes);
     }
 
     /** The dependencies that all uploads share. */
@@ -93,6 +100,19 @@ public final class Upload {
             EmailId email, ContentWriter content, Flags flags, InternalDate internalDate) {}
 
     /**
+     * Announces how many messages follow, so that they get consecutive email ids, whatever else is
+     * uploaded meanwhile. Such messages are read faster. Fails with {@code LIMIT} for too many.
+     */
+    public void expect(int count) {
+        if (count > MailboxLimits.APPEND_MESSAGES) {
+            throw MailboxLimit.APPEND_MESSAGES.refusal();
+        }
+        // The owner is not kept: a slow upload would hold an evicted account on the heap.
+        long first = services.owners.owner(account).newEmailIds(count).value();
+        emails = LongStream.range(first, first + count).iterator();
+    }
+
+    /**
      * Ends the previous message and begins the next. Fails with {@code LIMIT} for too many; {@code
      * TOO_BIG}; {@code INVALID} if it is empty or the previous one is incomplete.
      *
@@ -103,8 +123,10 @@ public final class Upload {
         if (messages.size() == MailboxLimits.APPEND_MESSAGES) {
             throw MailboxLimit.APPEND_MESSAGES.refusal();
         }
-        // The owner is not kept: a slow upload would hold an evicted account on the heap.
-        EmailId email = services.owners.owner(account).newEmailId();
+        if (!emails.hasNext()) {
+            expect(1);
+        }
+        var email = new EmailId(emails.nextLong());
         var blob = ContentBlob.of(account, email);
         boolean isKeptWhole = services.store.messages().keepsOctets(size);
         var content = new ContentWriter(services.store.blobs(), writes, blob, size, isKeptWhole);
@@ -130,7 +152,7 @@ public final class Upload {
     /**
      * Ends the current message, if there is one.
      *
-     * @param run writes its meta, now or while the next message arrives
+     * @param run writes the meta of a large one, now or while the next message arrives
      */
     private void endMessage(Consumer<Runnable> run) {
         Incoming ended = incoming;
@@ -151,12 +173,12 @@ public final class Upload {
                         ended.internalDate,
                         meta.sentDate(),
                         ThreadIds.of(meta, email)));
-        MessageStore store = services.store.messages();
-        Optional<Octets> whole = ended.content.whole();
-        run.accept(() ->
-                whole.ifPresentOrElse(
-                        octets -> store.put(account, email, meta, octets),
-                        () -> store.put(account, email, meta)));
+        var content = new NewContent(email, meta, ended.content.whole());
+        if (ended.content.isInPieces()) { // replaces its claim
+            run.accept(() -> services.store.messages().put(account, content));
+        } else {
+            groups.add(content);
+        }
     }
 
     /**
@@ -164,7 +186,28 @@ public final class Upload {
      * is incomplete; otherwise as the request.
      */
     public AppendResult commit() {
+        AppendResult appended = commitSilently();
+        services.notifier.added(
+                account, messages.stream().map(NewMessage::email).toList(), appended.modSeq());
+        return appended;
+    }
+
+    /**
+     * As {@link #commit}, for a part of an import.
+     *
+     * @param isIndexed whether the search service is notified; false while more mail follows
+     */
+    public AppendResult commitImport(boolean isIndexed) {
+        AppendResult appended = commitSilently();
+        if (isIndexed) {
+            services.notifier.imported(account, appended.modSeq());
+        }
+        return appended;
+    }
+
+    private AppendResult commitSilently() {
         endMessage(writes::run);
+        groups.finish();
         if (messages.isEmpty()) {
             throw new MailException(MailError.INVALID, "No message to append");
         }
@@ -172,10 +215,7 @@ public final class Upload {
         writes.throwFailure();
         Request change = request.of(messages, contentsDigest);
         mayBeCommitted = true;
-        AppendResult appended = execute(change);
-        services.notifier.added(
-                account, messages.stream().map(NewMessage::email).toList(), appended.modSeq());
-        return appended;
+        return execute(change);
     }
 
     private AppendResult execute(Request change) {

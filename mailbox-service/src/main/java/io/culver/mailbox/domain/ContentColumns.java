@@ -68,6 +68,10 @@ final class ContentColumns {
 
     /** Adds the UIDs range by range, as each SELECT needs them all. */
     void addUidsTo(UidSet.Builder set) {
+        if (mostRanges() == 1) {
+            set.add(new Uid(uid(0)), new Uid(uid(count() - 1)));
+            return;
+        }
         int first = 0;
         for (int row = 1; row <= uids.length; row++) {
             if (row == uids.length || uids[row] != uids[row - 1] + 1) {

@@ -81,7 +81,10 @@ final class ContentCalls {
                                                 .build()));
         try {
             describe.describe(
-                    account, emails, (email, meta) -> batches.add(encode(email, meta.only(parts))));
+                    account,
+                    emails,
+                    parts,
+                    (email, meta) -> batches.add(encode(email, meta.only(parts))));
         } finally {
             batches.flush(); // the intact ones are sent even if others are damaged
         }

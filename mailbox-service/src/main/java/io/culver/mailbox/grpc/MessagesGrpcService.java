@@ -34,6 +34,7 @@ import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.ExpungeResponse;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.FetchResponse;
+import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.MoveRequest;
 import io.culver.proto.mailbox.v1.MoveResponse;
@@ -89,6 +90,11 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
     @Override
     public StreamObserver<AppendRequest> append(StreamObserver<AppendResponse> response) {
         return new AppendStream(access, append, response);
+    }
+
+    @Override
+    public StreamObserver<ImportRequest> import_(StreamObserver<AppendResponse> response) {
+        return new ImportStream(access, append, response);
     }
 
     @Override

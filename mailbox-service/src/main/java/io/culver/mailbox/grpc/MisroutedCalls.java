@@ -46,6 +46,7 @@ public final class MisroutedCalls implements ServerInterceptor {
         FieldDescriptor account = request.getDescriptorForType().findFieldByName("account_id");
         if (account != null
                 && request.getField(account) instanceof ByteString id
+                && !id.isEmpty() // later requests of a stream have none
                 && peers.belongsElsewhere(IdCodec.accountUse(id).account())) {
             misrouted.increment();
         }

@@ -28,6 +28,12 @@ public final class MailboxLimits {
     /** Concurrent writes of one APPEND: their chunks are on the heap. */
     public static final int PENDING_WRITES = 8;
 
+    /** Small messages of one APPEND that are one write to the store. */
+    public static final int WRITTEN_TOGETHER = 64;
+
+    /** Octets of messages from which on such a write begins earlier. */
+    public static final int WRITTEN_TOGETHER_OCTETS = 256 * 1024;
+
     /** Rows of one Fetch response: about 60 KB. */
     public static final int ROWS_PER_RESPONSE = 1_000;
 

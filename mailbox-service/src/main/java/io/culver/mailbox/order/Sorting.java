@@ -27,7 +27,13 @@ public final class Sorting {
         if (order.criteria().size() == 1) {
             SortCriterion only = order.criteria().getFirst();
             Optional<List<Candidate>> sorted =
-                    number(only.key()).flatMap(it -> byNumber(messages, it, only.isReverse()));
+                    number(only.key())
+                            .flatMap(it -> byNumber(messages, it, only.isReverse()))
+                            .or(() ->
+                                    text(only.key())
+                                            .map(it ->
+                                                    TextOrder.sort(
+                                                            messages, it, only.isReverse())));
             if (sorted.isPresent()) {
                 return sorted.get();
             }
@@ -47,6 +53,18 @@ public final class Sorting {
             case SIZE -> Optional.of(Candidate::size);
             case CC, DISPLAYFROM, DISPLAYTO, FROM, MODSEQ, RELEVANCY, SUBJECT, TO ->
                     Optional.empty();
+        };
+    }
+
+    private static Optional<Function<MessageKeys, byte[]>> text(SortKey key) {
+        return switch (key) {
+            case CC -> Optional.of(MessageKeys::cc);
+            case DISPLAYFROM -> Optional.of(MessageKeys::displayFrom);
+            case DISPLAYTO -> Optional.of(MessageKeys::displayTo);
+            case FROM -> Optional.of(MessageKeys::from);
+            case SUBJECT -> Optional.of(MessageKeys::subject);
+            case TO -> Optional.of(MessageKeys::to);
+            case ARRIVAL, DATE, MODSEQ, RELEVANCY, SIZE -> Optional.empty();
         };
     }
 
@@ -79,16 +97,12 @@ public final class Sorting {
         Comparator<Candidate> ascending =
                 switch (criterion.key()) {
                     case ARRIVAL -> Comparator.comparingLong(Candidate::arrival);
-                    case CC -> byText(MessageKeys::cc);
+                    case CC, DISPLAYFROM, DISPLAYTO, FROM, SUBJECT, TO ->
+                            byText(text(criterion.key()).orElseThrow());
                     case DATE -> Comparator.comparingLong(Candidate::sent);
-                    case DISPLAYFROM -> byText(MessageKeys::displayFrom);
-                    case DISPLAYTO -> byText(MessageKeys::displayTo);
-                    case FROM -> byText(MessageKeys::from);
                     case MODSEQ -> Comparator.comparing(Candidate::modSeq);
                     case RELEVANCY -> Comparator.comparingInt(it -> -relevancy.of(it.uid()));
                     case SIZE -> Comparator.comparingLong(Candidate::size);
-                    case SUBJECT -> byText(MessageKeys::subject);
-                    case TO -> byText(MessageKeys::to);
                 };
         return criterion.isReverse() ? ascending.reversed() : ascending;
     }

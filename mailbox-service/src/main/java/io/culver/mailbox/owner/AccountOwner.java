@@ -195,9 +195,9 @@ public final class AccountOwner {
         all.forEach(it -> damaged.watch(account, it::await));
     }
 
-    /** An unused email id, for a content that is to be stored. */
-    public EmailId newEmailId() {
-        return emailIds.take();
+    /** The first of {@code count} unused email ids in a row, for contents that are to be stored. */
+    public EmailId newEmailIds(int count) {
+        return emailIds.take(count);
     }
 
     /**

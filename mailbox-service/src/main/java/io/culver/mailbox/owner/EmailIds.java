@@ -57,14 +57,15 @@ final class EmailIds {
         this.commit = commit;
     }
 
-    /** The next id. Reserves a block first if necessary. */
-    EmailId take() {
+    /** The first of {@code count} consecutive ids. Reserves a block first if necessary. */
+    EmailId take(int count) {
         lock.lock();
         try {
-            if (next == end || isOld(since)) {
-                takeBlock();
+            while (end - next < count || isOld(since)) {
+                takeBlock(count);
             }
-            return new EmailId(next++);
+            next += count;
+            return new EmailId(next - count);
         } finally {
             lock.unlock();
         }
@@ -78,20 +79,23 @@ final class EmailIds {
         return time.isBefore(clock.instant().minus(MailboxLimits.EMAIL_ID_AGE));
     }
 
-    private void takeBlock() {
+    /** Keeps the rest of the present block if the new one follows it: the caller uses that up. */
+    private void takeBlock(int least) {
         Optional<PendingRequest> asked = reserved.filter(it -> !isOld(it.since()));
         reserved = Optional.empty();
         Instant begin = asked.map(PendingRequest::since).orElseGet(clock::instant);
-        Answer answer = asked.isPresent() ? asked.get().await() : commit.apply(reservation());
-        since = begin;
-        if (answer instanceof Answer.Reserved block) {
-            next = block.first().value();
-            end = next + block.count();
+        Answer answer = asked.isPresent() ? asked.get().await() : commit.apply(reservation(least));
+        if (!(answer instanceof Answer.Reserved(_, var first, var count))) {
+            throw new IllegalStateException("no ids were reserved: " + answer);
         }
+        boolean isJoined = first.value() == end && !isOld(since) && end - next + count >= least;
+        next = isJoined ? next : first.value();
+        end = first.value() + count;
+        since = begin;
     }
 
-    private Request reservation() {
-        size = nextSize();
+    private Request reservation(int least) {
+        size = Math.max(least, nextSize());
         return new Request.ReserveEmailIds(size);
     }
 
@@ -119,7 +123,7 @@ final class EmailIds {
             if (!isLow || reserved.isPresent()) {
                 return Optional.empty();
             }
-            reserved = Optional.of(request.apply(reservation()));
+            reserved = Optional.of(request.apply(reservation(FIRST_BLOCK)));
             return reserved;
         } finally {
             lock.unlock();

@@ -5,9 +5,11 @@ import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
+import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The meta of each message: envelope, structure, header and preview; and its sort keys. Written
@@ -37,11 +39,34 @@ public interface MessageStore {
         throw new UnsupportedOperationException("octets are in the blob store");
     }
 
+    /** Stores one content, with its chunk if it has one. */
+    default void put(AccountId account, NewContent content) {
+        content.chunk()
+                .ifPresentOrElse(
+                        chunk -> put(account, content.email(), content.meta(), chunk),
+                        () -> put(account, content.email(), content.meta()));
+    }
+
+    /**
+     * Stores contents that have no meta yet, in as few writes as possible. Durable as those of
+     * {@link #put(AccountId, NewContent)}; after a failure, any of them may be stored.
+     */
+    default void putAll(AccountId account, List<NewContent> contents) {
+        contents.forEach(it -> put(account, it));
+    }
+
     /**
      * Returns the metas of up to 1,000 ids, as far as they exist. If they are large, the page
      * covers only the first ids.
      */
     MetaPage get(AccountId account, List<EmailId> ids);
+
+    /**
+     * As {@link #get(AccountId, List)}, but the metas may have only these parts; none means all.
+     */
+    default MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
+        return get(account, ids);
+    }
 
     /** Deletes a meta, and what is kept with it; succeeds if it does not exist. */
     void delete(AccountId account, EmailId id);

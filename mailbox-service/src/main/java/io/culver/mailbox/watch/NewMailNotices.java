@@ -37,6 +37,11 @@ public final class NewMailNotices {
         }
     }
 
+    /** Takes note of the end of an import, and returns immediately. */
+    public void imported(AccountId account, ModSeq seq) {
+        notifier.changed(account, seq);
+    }
+
     /** Takes note of restored messages, and returns immediately. */
     public void restored(AccountId account, long messages, ModSeq seq) {
         if (messages >= MailboxLimits.INDEXED_TOGETHER) {

@@ -9,6 +9,7 @@ import io.culver.model.SortKey;
 import io.culver.model.SortOrder;
 import io.culver.model.Uid;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
@@ -38,6 +39,29 @@ class SortingTest {
             assertEquals(sorted(messages, ascending), sort(messages, key, false));
             assertEquals(sorted(messages, ascending.reversed()), sort(messages, key, true));
         }
+    }
+
+    /** Few different octets make texts equal, begin alike, and end where others have 0. */
+    @ParameterizedTest(name = "{0} messages, texts of up to {1} octets")
+    @CsvSource({"0, 0", "1, 5", "2, 0", "3000, 3", "3000, 12", "300, 2000"})
+    void sortsTextsByTheirOctetsAndKeepsTheOrderOfEqualOnes(int count, int longest) {
+        var random = new Random(count + longest);
+        byte[] octets = {0, 0, 0, 0, 0, 0, 'a', (byte) 0xFF};
+        byte[] none = MessageKeys.NO_TEXT;
+        List<Candidate> messages = new ArrayList<>();
+        for (int i = 1; i <= count; i++) {
+            byte[] text = new byte[random.nextInt(longest + 1)];
+            for (int at = random.nextInt(text.length + 1); at < text.length; at++) {
+                text[at] = octets[random.nextInt(octets.length)];
+            }
+            var keys =
+                    new MessageKeys(0, text, false, none, none, none, none, none, 0, new long[0]);
+            messages.add(new Candidate(new Uid(i), 0, 0, new ModSeq(1), keys));
+        }
+        Comparator<Candidate> ascending =
+                Comparator.comparing(it -> it.keys().subject(), Arrays::compareUnsigned);
+        assertEquals(sorted(messages, ascending), sort(messages, SortKey.SUBJECT, false));
+        assertEquals(sorted(messages, ascending.reversed()), sort(messages, SortKey.SUBJECT, true));
     }
 
     private static List<Candidate> sorted(List<Candidate> messages, Comparator<Candidate> order) {

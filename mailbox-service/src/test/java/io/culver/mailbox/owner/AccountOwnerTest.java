@@ -319,7 +319,7 @@ class AccountOwnerTest {
                 threads.add(
                         Thread.startVirtualThread(() -> {
                             for (int k = 0; k < 100; k++) {
-                                ids.add(owner.newEmailId().value());
+                                ids.add(owner.newEmailIds(1).value());
                                 owner.execute(
                                         rig.newOp(),
                                         k % 2 == 0

@@ -51,7 +51,7 @@ class EmailIdsTest {
     void beginsWithASmallBlockAfterOneHasExpired() {
         take(1);
         clock.advance(MailboxLimits.EMAIL_ID_AGE.plusSeconds(1));
-        var _ = ids.take();
+        var _ = ids.take(1);
         assertEquals(List.of(BLOCK, EmailIds.FIRST_BLOCK), reservations);
     }
 
@@ -65,9 +65,26 @@ class EmailIdsTest {
         assertEquals(new EmailId(1 + BLOCK + 100), rig.owner().current().nextEmail());
     }
 
+    @Test
+    void runsLeaveNoGapsAndDoNotSpanTheBlocksOfOtherOwners() {
+        assertEquals(new EmailId(1), ids.take(1_000));
+        assertEquals(new EmailId(1_001), ids.take(700));
+        assertEquals(new EmailId(1_701), ids.take(1_000));
+        assertEquals(List.of(1_000, 2_000), reservations);
+        next += 50; // another owner has reserved these
+        assertEquals(new EmailId(3_051), ids.take(301));
+    }
+
+    @Test
+    void aRunHasNoIdsThatAreTooOld() {
+        take(1);
+        clock.advance(MailboxLimits.EMAIL_ID_AGE.plusSeconds(1));
+        assertEquals(new EmailId(1 + BLOCK), ids.take(10));
+    }
+
     private void take(int count) {
         for (int i = 0; i < count; i++) {
-            assertEquals(new EmailId(++taken), ids.take());
+            assertEquals(new EmailId(++taken), ids.take(1));
         }
     }
 

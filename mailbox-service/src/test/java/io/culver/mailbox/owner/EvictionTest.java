@@ -100,7 +100,7 @@ class EvictionTest {
         for (int i = 4; i < accounts.size(); i += 2) {
             List<AccountId> concurrent = accounts.subList(i, i + 2);
             concurrent.forEach(it -> node.owner(it).cached()); // for the filter
-            concurrent.forEach(it -> node.owner(it).newEmailId());
+            concurrent.forEach(it -> node.owner(it).newEmailIds(1));
             concurrent.forEach(it -> rig.append(node.owner(it), "a", 1));
         }
         assertEquals(accounts.size() - 4, loads() - before);

@@ -113,7 +113,7 @@ class OriginRecordsTest {
 
     @Test
     void recordsNoSessionThatOnlyReservesIds() {
-        CallOrigin.of(phone).run(owner::newEmailId);
+        CallOrigin.of(phone).run(() -> owner.newEmailIds(1));
 
         assertEquals(List.of(Origin.UNKNOWN), origins());
     }

@@ -215,7 +215,7 @@ class OutlineTest {
         AccountOwner owner = node.owner(ACCOUNT);
         var request =
                 new Request.AppendMessages(
-                        new MailboxName("a"), List.of(OwnerRig.message(owner.newEmailId())));
+                        new MailboxName("a"), List.of(OwnerRig.message(owner.newEmailIds(1))));
         var notified = new AtomicReference<>(ModSeq.ZERO);
         var _ = node.listen(ACCOUNT, (seq, _) -> notified.set(seq));
         log.shut();

@@ -177,7 +177,10 @@ final class OwnerRig {
 
     AppendResult append(AccountOwner owner, String mailbox, int count) {
         List<NewMessage> messages =
-                Stream.generate(owner::newEmailId).limit(count).map(OwnerRig::message).toList();
+                Stream.generate(() -> owner.newEmailIds(1))
+                        .limit(count)
+                        .map(OwnerRig::message)
+                        .toList();
         return ((Answer.Appended)
                         owner.execute(
                                 newOp(),

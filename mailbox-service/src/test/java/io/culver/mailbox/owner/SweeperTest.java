@@ -78,7 +78,7 @@ class SweeperTest {
         writer.write(ByteBuffer.wrap(octets));
         MessageMeta meta = writer.finish();
         writes.await();
-        EmailId email = owner.newEmailId();
+        EmailId email = owner.newEmailIds(1);
         rig.store().messages().put(OwnerRig.ACCOUNT, email, meta);
         return email;
     }
@@ -210,10 +210,10 @@ class SweeperTest {
     @Test
     void doesNotAssignIdsReservedLongAgo() {
         AccountOwner owner = begin();
-        EmailId first = owner.newEmailId();
+        EmailId first = owner.newEmailIds(1);
         clock.advance(Duration.ofDays(3));
 
-        assertTrue(owner.newEmailId().value() >= first.value() + MailboxLimits.EMAIL_ID_BLOCK);
+        assertTrue(owner.newEmailIds(1).value() >= first.value() + MailboxLimits.EMAIL_ID_BLOCK);
     }
 
     /** Expunges the first of two messages. Afterwards nothing changes the account. */

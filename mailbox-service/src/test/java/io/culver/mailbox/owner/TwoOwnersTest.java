@@ -170,7 +170,7 @@ class TwoOwnersTest {
             Queue<EmailId> refused) {
         EmailId email;
         try {
-            email = owner.newEmailId();
+            email = owner.newEmailIds(1);
         } catch (MailException failure) {
             return;
         }

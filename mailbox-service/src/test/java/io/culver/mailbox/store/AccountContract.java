@@ -119,7 +119,7 @@ public abstract class AccountContract {
     }
 
     NewMessage message(AccountOwner owner) {
-        EmailId email = owner.newEmailId();
+        EmailId email = owner.newEmailIds(1);
         return new NewMessage(
                 email,
                 SIZE,

@@ -23,8 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,12 +51,19 @@ public abstract class ContentsContract {
     @BeforeEach
     void writeMessages() {
         for (int i = 0; i < SIZES.size(); i++) {
-            write(new EmailId(i + 250), SIZES.get(i)); // in two of Cassandra's partitions
+            // in two of Cassandra's partitions
+            store().messages().put(account, write(new EmailId(i + 250), SIZES.get(i)));
         }
+        store().messages()
+                .putAll(
+                        account,
+                        IntStream.range(500, 520)
+                                .mapToObj(id -> write(new EmailId(id), id == 510 ? 40_000 : id))
+                                .toList());
     }
 
     /** As an upload does. */
-    private void write(EmailId email, int size) {
+    private NewContent write(EmailId email, int size) {
         var writes = new PendingWrites(Runnable::run);
         var content =
                 new ContentWriter(
@@ -66,11 +75,8 @@ public abstract class ContentsContract {
         content.write(ByteBuffer.wrap(octets(size)));
         MessageMeta meta = content.finish();
         writes.throwFailure();
-        content.whole()
-                .ifPresentOrElse(
-                        chunk -> store().messages().put(account, email, meta, chunk),
-                        () -> store().messages().put(account, email, meta));
         contents.put(email, Blob.of(meta));
+        return new NewContent(email, meta, content.whole());
     }
 
     private static byte[] octets(int size) {
@@ -99,8 +105,10 @@ public abstract class ContentsContract {
         from.expect(contents);
         contents.forEach(
                 (email, blob) -> assertArrayEquals(octets(size(blob)), read(from, email, blob)));
-        MetaPage page = reader().messages().get(account, List.copyOf(contents.keySet()));
-        assertEquals(contents.keySet(), page.found().keySet());
+        for (EmailId email : contents.keySet()) {
+            MetaPage page = reader().messages().get(account, List.of(email));
+            assertEquals(Set.of(email), page.found().keySet());
+        }
     }
 
     @Test
@@ -125,7 +133,8 @@ public abstract class ContentsContract {
             store().messages().delete(account, email);
         });
         assertEquals(Map.of(), reader().blobs().beginnings(account, contents));
-        assertTrue(
-                reader().messages().get(account, List.copyOf(contents.keySet())).found().isEmpty());
+        for (EmailId email : contents.keySet()) {
+            assertTrue(reader().messages().get(account, List.of(email)).found().isEmpty());
+        }
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.SortKeysCodec;
+import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.Address;
@@ -16,14 +17,18 @@ import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.Envelope;
 import io.culver.model.MessageMeta;
+import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.RawText;
 import io.culver.model.Span;
 import java.time.LocalDate;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -113,6 +118,53 @@ public abstract class MessageStoreContract {
             all.put(id, meta);
         }
         assertEquals(all, found(account, ids));
+    }
+
+    /** In two of Cassandra's partitions. */
+    @Test
+    void storesManyMetasWithTheirSortKeys() {
+        Map<EmailId, MessageMeta> all = putAll(230, 294);
+        List<EmailId> ids = List.copyOf(all.keySet());
+        assertEquals(all, allFound(ids));
+        Map<EmailId, Octets> keys = messages().sortKeys(account, ids);
+        all.forEach(
+                (id, meta) -> assertEquals(SortKeysCodec.encode(account, id, meta), keys.get(id)));
+    }
+
+    @Test
+    void returnsTheRequestedPartsOfExistingMetas() {
+        Map<EmailId, MessageMeta> all = putAll(1, 100);
+        List<EmailId> ids = List.copyOf(all.keySet());
+        all.put(new EmailId(7), meta("not plain: \u00E4"));
+        messages().put(account, new EmailId(7), meta("not plain: \u00E4"));
+        all.remove(new EmailId(9));
+        messages().delete(account, new EmailId(9));
+        for (Set<MetaPart> parts :
+                List.of(
+                        StoredMeta.OVERVIEW,
+                        Set.of(MetaPart.ENVELOPE_TEXT),
+                        Set.of(MetaPart.HEADER))) {
+            Map<EmailId, StoredMeta> found = messages().get(account, ids, parts).found();
+            assertEquals(all.keySet(), found.keySet());
+            found.forEach((id, stored) ->
+                    assertEquals(
+                            StoredMeta.of(Objects.requireNonNull(all.get(id))).only(parts),
+                            stored.only(parts)));
+        }
+    }
+
+    private Map<EmailId, MessageMeta> putAll(long first, long end) {
+        Map<EmailId, MessageMeta> all = new LinkedHashMap<>();
+        LongStream.range(first, end).forEach(id -> all.put(new EmailId(id), meta("message " + id)));
+        messages()
+                .putAll(
+                        account,
+                        all.entrySet().stream()
+                                .map(it ->
+                                        new NewContent(
+                                                it.getKey(), it.getValue(), Optional.empty()))
+                                .toList());
+        return all;
     }
 
     @Test

@@ -81,7 +81,7 @@ public abstract class PastContract extends AccountContract {
     }
 
     private EmailId append(AccountOwner owner, BlobId blob) {
-        EmailId email = owner.newEmailId();
+        EmailId email = owner.newEmailIds(1);
         var writes = new PendingWrites(Runnable::run);
         var content = new ContentWriter(store().blobs(), writes, blob, new DataSize(LARGE));
         content.write(ByteBuffer.allocate(LARGE));

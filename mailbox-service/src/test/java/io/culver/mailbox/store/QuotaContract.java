@@ -45,7 +45,7 @@ public abstract class QuotaContract extends AccountContract {
     /** Runs the same change on several nodes at once, and counts how many were granted. */
     private long granted(BiConsumer<AccountOwner, Integer> change) throws Exception {
         List<AccountOwner> nodes = Stream.generate(this::owner).limit(RACERS).toList();
-        nodes.forEach(AccountOwner::newEmailId); // reserves the node's block of email ids
+        nodes.forEach(it -> it.newEmailIds(1)); // reserves the node's block of email ids
         List<Boolean> all =
                 Racing.all(RACERS, i -> isGranted(() -> change.accept(nodes.get(i), i)));
         return all.stream().filter(it -> it).count();
@@ -115,7 +115,7 @@ public abstract class QuotaContract extends AccountContract {
         limit(QuotaResource.MESSAGE, 3);
         AccountOwner owner = owner();
         for (int i = 0; i < 4; i++) {
-            owner.newEmailId(); // into the third block: no reservation joins the requests below
+            owner.newEmailIds(1); // into the third block: no reservation joins the requests below
         }
         AccountState before = owner.current();
         MailboxState mailbox = mailbox(owner, A);

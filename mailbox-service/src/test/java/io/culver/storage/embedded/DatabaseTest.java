@@ -37,7 +37,8 @@ class DatabaseTest {
     @Test
     void deletedMailFreesTheDisk(@TempDir Path directory) {
         var config =
-                new EmbeddedConfig(directory, DataSize.ofMebibytes(8), DataSize.ofMebibytes(2));
+                new EmbeddedConfig(
+                        directory, DataSize.ofMebibytes(8), DataSize.ofMebibytes(2), false);
         var random = new SplittableRandom(1);
         byte[] octets = new byte[16 * 1024];
         try (Store store = EmbeddedStore.open(config)) {
@@ -109,8 +110,9 @@ class DatabaseTest {
     }
 
     private static Database open(Path directory) throws IOException {
-        DataDirectory.prepare(directory);
-        return Database.open(EmbeddedConfig.in(directory), LastSync.lock(directory).orElseThrow());
+        boolean isLatest = DataDirectory.prepare(directory);
+        return Database.open(
+                EmbeddedConfig.in(directory), LastSync.lock(directory).orElseThrow(), isLatest);
     }
 
     private static void compact(EmbeddedConfig config, Path directory) throws RocksDBException {

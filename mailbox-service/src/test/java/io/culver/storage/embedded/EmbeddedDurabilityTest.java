@@ -226,12 +226,12 @@ class EmbeddedDurabilityTest {
     @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 3\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 4\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 3, this one reads 2): run that"
+                        + " was written by a newer Culver (format 4, this one reads 3): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",
@@ -246,7 +246,7 @@ class EmbeddedDurabilityTest {
         assertEquals(
                 directory.resolve("FORMAT")
                         + " is missing, damaged or not Culver's: if this is your store, its mail is"
-                        + " untouched; write the line 'culver-store 2' into that file",
+                        + " untouched; write the line 'culver-store 3' into that file",
                 refusal.getMessage());
     }
 
@@ -279,8 +279,8 @@ class EmbeddedDurabilityTest {
 
             disk.cutPower();
 
-            assertEquals("culver-store 2\n", Files.readString(fresh.resolve("FORMAT")));
-            assertEquals("culver-store 2\n", Files.readString(backup.resolve("FORMAT")));
+            assertEquals("culver-store 3\n", Files.readString(fresh.resolve("FORMAT")));
+            assertEquals("culver-store 3\n", Files.readString(backup.resolve("FORMAT")));
             try (var store = EmbeddedStore.open(EmbeddedConfig.in(backup))) {
                 assertTrue(store.accountLog().head(account).isPresent());
             }

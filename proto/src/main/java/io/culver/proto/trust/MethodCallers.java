@@ -42,6 +42,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Indexes     | search               | Find Plan Write Install Read Drop
             culver.search.v1.Search       | mailbox              | Query Advance Identify
             culver.search.v1.Upkeep       | mailbox              | Inspect Rebuild Verify
+            culver.mailbox.v1.Messages             | | Import
             culver.mailbox.v1.Operations           | | Run
             culver.mailbox.v1.Administration       | | AddAccount AddAccounts SetPassword SetQuota
             culver.mailbox.v1.Administration       | | DisableAccount EnableAccount RenameAccount

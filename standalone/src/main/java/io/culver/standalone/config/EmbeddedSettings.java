@@ -6,4 +6,5 @@ import jakarta.inject.Singleton;
 /** The embedded store, if {@code culver.store} is {@code embedded}. */
 @Singleton
 public record EmbeddedSettings(
-        @Property(name = "culver.embedded.cache-mebibytes") int cacheMebibytes) {}
+        @Property(name = "culver.embedded.cache-mebibytes") int cacheMebibytes,
+        @Property(name = "culver.embedded.upgrade-format") boolean upgradeFormat) {}

@@ -45,7 +45,12 @@ final class Stores {
         DataSize cache = DataSize.ofMebibytes(settings.embedded().cacheMebibytes());
         Path folder = Path.of(settings.server().data()).resolve("store");
         EmbeddedConfig defaults = EmbeddedConfig.in(folder);
-        return EmbeddedStore.open(new EmbeddedConfig(folder, cache, defaults.writeBuffers()));
+        return EmbeddedStore.open(
+                new EmbeddedConfig(
+                        folder,
+                        cache,
+                        defaults.writeBuffers(),
+                        settings.embedded().upgradeFormat()));
     }
 
     private static CassandraConfig config(CassandraSettings settings) {

@@ -48,7 +48,7 @@ class ConfigFileTest {
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
               administration: {port: 5}
-              embedded: {cache-mebibytes: 6}
+              embedded: {cache-mebibytes: 6, upgrade-format: true}
               cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true}
               management: {enabled: true, address: m, port: 8}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
@@ -125,7 +125,7 @@ class ConfigFileTest {
                     settings.ldap());
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
             assertEquals(new AdministrationSettings(0), settings.administration());
-            assertEquals(new EmbeddedSettings(64), settings.embedded());
+            assertEquals(new EmbeddedSettings(64, false), settings.embedded());
             assertEquals(CASSANDRA, settings.cassandra());
             assertEquals(new ManagementSettings(false, "127.0.0.1", 8143), settings.management());
             assertEquals(new TracingSettings("", 0.01), settings.tracing());
@@ -192,7 +192,7 @@ class ConfigFileTest {
                     settings.ldap());
             assertEquals(new ServicesSettings("c", "k", "a", true, true), settings.services());
             assertEquals(new AdministrationSettings(5), settings.administration());
-            assertEquals(new EmbeddedSettings(6), settings.embedded());
+            assertEquals(new EmbeddedSettings(6, true), settings.embedded());
             assertEquals(
                     new CassandraSettings(
                             "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true),

@@ -107,13 +107,15 @@ class VersionsIT {
         assertTrue(Files.readString(export.resolve("INBOX.mbox")).contains("Subject: hello"));
     }
 
-    /** These commands are operations, and the earlier server has no {@code Operations.Run}. */
+    /** The earlier server has neither {@code Operations.Run} nor {@code Messages.Import}. */
     @Test
     void earlierServer() throws IOException, InterruptedException {
         String data = "--data=" + folder.resolve("server");
         String port = "--port=" + CulverProcess.freePort();
         try (var _ = startEarlier("serve", data, port, "--insecure-plaintext-login")) {
             assertEquals(0, Culver.run("account", "add", "ada", "--password=first", data));
+            Path mail = Files.writeString(folder.resolve("hello.eml"), "Subject: hello\r\n\r\n");
+            assertEquals(0, Culver.run("import", "--account=ada", mail.toString(), data));
             String now = "--at=" + Instant.now();
             assertEquals(0, Culver.run("account", "restore", "ada", now, "--into=Then", data));
             assertEquals(0, Culver.run("message", "undelete", "ada", "--into=Back", data));

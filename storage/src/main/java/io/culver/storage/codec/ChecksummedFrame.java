@@ -1,5 +1,6 @@
 package io.culver.storage.codec;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
@@ -51,6 +52,14 @@ public final class ChecksummedFrame {
     /** Encodes a checkpoint object with annotations or access control lists. */
     public static Octets sealExtended(MessageLite message, long... place) {
         return seal(EXTENDED, message, place);
+    }
+
+    /** Puts a message that is encoded already into a frame. */
+    public static Octets seal(ByteString message, long... place) {
+        ByteBuffer frame = ByteBuffer.allocate(HEADER + message.size());
+        message.copyTo(frame.position(HEADER));
+        frame.clear().put(0, FORMAT).putInt(CRC_AT, crc(frame, place));
+        return Octets.wrap(frame.array());
     }
 
     private static Octets seal(byte format, MessageLite message, long... place) {

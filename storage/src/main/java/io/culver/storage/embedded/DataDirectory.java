@@ -20,20 +20,27 @@ final class DataDirectory {
     private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
     /** Increased when older versions could not read the data. */
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
+
+    /**
+     * The format before small messages were in the order of their email ids. It is still written.
+     */
+    private static final int EARLIEST = 2;
 
     private static final String PREFIX = "culver-store ";
 
     /** The last format whose file was not synced, so that a power cut could leave it empty. */
-    private static final String UNSYNCED = PREFIX + 2;
+    private static final String UNSYNCED = PREFIX + EARLIEST;
 
     private DataDirectory() {}
 
-    /** Creates the directory if necessary, and checks its format. */
-    static void prepare(Path directory) throws IOException {
+    /**
+     * Creates the directory if necessary. Checks its format, and returns whether it is the latest.
+     */
+    static boolean prepare(Path directory) throws IOException {
         Path format = directory.resolve("FORMAT");
         if (Files.notExists(format) && Files.notExists(database(directory))) {
-            create(directory);
+            create(directory, true);
         }
         if (Files.exists(format) && text(format).chars().allMatch(it -> it == 0)) {
             log.atWarn()
@@ -41,14 +48,24 @@ final class DataDirectory {
                     .log("FORMAT was empty, as after a power cut, and is written again");
             PrivateFiles.write(format, UNSYNCED + "\n");
         }
-        check(format, Files.notExists(format) ? "" : text(format).strip());
+        int found = check(format, Files.notExists(format) ? "" : text(format).strip());
         PrivateFiles.createDirectories(database(directory));
+        return found == FORMAT;
     }
 
     /** Creates a directory without a database. */
-    static void create(Path directory) throws IOException {
+    static void create(Path directory, boolean isLatest) throws IOException {
         PrivateFiles.createDirectories(directory);
-        PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + FORMAT + "\n");
+        PrivateFiles.write(
+                directory.resolve("FORMAT"), PREFIX + (isLatest ? FORMAT : EARLIEST) + "\n");
+    }
+
+    /** Gives a store the latest format. No row changes, as those of all formats are read. */
+    static void upgrade(Path directory) throws IOException {
+        create(directory, true);
+        log.atInfo()
+                .addKeyValue("format", FORMAT)
+                .log("Store has a new format, which earlier versions refuse");
     }
 
     /** The directory of RocksDB's files. */
@@ -56,7 +73,7 @@ final class DataDirectory {
         return directory.resolve("rocksdb");
     }
 
-    private static void check(Path file, String format) {
+    private static int check(Path file, String format) {
         int found =
                 format.matches(PREFIX + "[0-9]{1,9}")
                         ? Integer.parseInt(format.substring(PREFIX.length()))
@@ -66,11 +83,12 @@ final class DataDirectory {
                     "data directory %s was written by a newer Culver (format %d, this one reads %d): run that version; if there was none, %s is damaged"
                             .formatted(file.getParent(), found, FORMAT, file));
         }
-        if (found < FORMAT) {
+        if (found < EARLIEST) {
             throw new UnusableStoreException(
                     "%s is missing, damaged or not Culver's: if this is your store, its mail is untouched; write the line '%s' into that file"
                             .formatted(file, PREFIX + FORMAT));
         }
+        return found;
     }
 
     /** The content of a small file, whatever its octets are. */

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -61,7 +63,7 @@ public final class Database implements AutoCloseable {
 
     /**
      * Threads for reads from the disk: a virtual thread would block its carrier meanwhile, and a
-     * few of them the whole process.
+     * few of them the whole process. The pool prefers the thread that worked last.
      */
     private static final int THREADS = 32;
 
@@ -80,10 +82,10 @@ public final class Database implements AutoCloseable {
     private final LastSync lastSync;
     private final DamagedFiles damaged;
     private final boolean areTablesGapless;
+    private final boolean hasLatestFormat;
     private final WriteQueue writes;
     private final ExecutorService readers =
-            Executors.newFixedThreadPool(
-                    THREADS, Thread.ofPlatform().daemon().name("store-read-", 0).factory());
+            new ForkJoinPool(THREADS, Database::newReader, null, true);
     private final ExecutorService cleaner =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().daemon().name("store-clean").factory());
@@ -101,7 +103,9 @@ public final class Database implements AutoCloseable {
             RocksDB rocks,
             List<ColumnFamilyHandle> handles,
             Path files,
-            LastSync lastSync) {
+            LastSync lastSync,
+            boolean hasLatestFormat) {
+        this.hasLatestFormat = hasLatestFormat;
         this.lastSync = lastSync;
         this.tuning = tuning;
         this.rocks = rocks;
@@ -118,6 +122,12 @@ public final class Database implements AutoCloseable {
         long latest = rocks.getLatestSequenceNumber();
         areTablesGapless = latest == lastSync.number() || closeGap();
         writes = new WriteQueue(families, this::write);
+    }
+
+    private static ForkJoinWorkerThread newReader(ForkJoinPool pool) {
+        var thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+        thread.setName("store-read-" + thread.getPoolIndex());
+        return thread;
     }
 
     private void write(WriteBatch changes, boolean isSynced) throws RocksDBException {
@@ -153,18 +163,23 @@ public final class Database implements AutoCloseable {
      *
      * @param lastSync closed with the database
      */
-    static Database open(EmbeddedConfig config, LastSync lastSync) {
+    static Database open(EmbeddedConfig config, LastSync lastSync, boolean hasLatestFormat) {
         Path files = DataDirectory.database(config.directory());
         var tuning = new RocksOptions(config);
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
             var rocks =
                     RocksDB.open(tuning.database(), files.toString(), tuning.families(), handles);
-            return new Database(tuning, rocks, handles, files, lastSync);
+            return new Database(tuning, rocks, handles, files, lastSync, hasLatestFormat);
         } catch (RocksDBException e) {
             tuning.close();
             throw RocksFailures.ofOpening(config.directory(), e);
         }
+    }
+
+    /** If not, rows must be written as earlier versions read them. */
+    public boolean hasLatestFormat() {
+        return hasLatestFormat;
     }
 
     public Optional<byte[]> get(ColumnFamily family, byte[] key) {

@@ -29,7 +29,7 @@ public final class EmbeddedBackup implements StoreBackup {
         Path part = directory.resolveSibling(directory.getFileName() + ".part");
         try {
             PrivateFiles.deleteDirectory(part);
-            DataDirectory.create(part);
+            DataDirectory.create(part, database.hasLatestFormat());
             database.copyTo(DataDirectory.database(part));
             DurableFiles.rename(part, directory);
         } catch (IOException e) {

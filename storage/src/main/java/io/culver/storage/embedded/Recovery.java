@@ -33,12 +33,15 @@ public final class Recovery implements LostChanges {
     /** Locks the directory, repairs what a crash has left, and opens the database. */
     public Database open(EmbeddedConfig config) {
         try {
-            DataDirectory.prepare(directory);
+            boolean isLatest = DataDirectory.prepare(directory);
             LastSync synced =
                     LastSync.lock(directory).orElseThrow(() -> DataDirectory.inUse(directory));
             try {
                 prepare(synced);
-                return Database.open(config, synced);
+                if (!isLatest && config.upgradesFormat()) {
+                    DataDirectory.upgrade(directory);
+                }
+                return Database.open(config, synced, isLatest || config.upgradesFormat());
             } catch (IOException | RuntimeException e) {
                 synced.close();
                 throw e;

@@ -46,6 +46,21 @@ final class RocksOptions implements AutoCloseable {
      */
     private static final long CHUNK_BLOB_MIN = Database.SMALL_CHUNK_OCTETS + (1 << 10);
 
+    /** RocksDB's default. */
+    private static final long BLOCK = 4 << 10;
+
+    /**
+     * For rows of some KiB that are read in ranges. Such blocks take as little room with LZ4 as
+     * small ones with zstd, and a third of the time to read.
+     */
+    private static final long MAIL_BLOCK = 16 << 10;
+
+    /**
+     * New tables with mail that are compacted together, twice the default: each time rewrites a
+     * level.
+     */
+    private static final int MAIL_FILES = 8;
+
     private static final long BLOB_FILE_BYTES = 128L << 20;
 
     private final Deque<RocksObject> owned = new ArrayDeque<>();
@@ -87,35 +102,34 @@ final class RocksOptions implements AutoCloseable {
 
     private ColumnFamilyOptions options(ColumnFamily family) {
         return switch (family) {
-            case DEFAULT, LOG, DIRECTORY, INDEX ->
-                    options().setCompressionType(CompressionType.LZ4_COMPRESSION);
-            case META ->
-                    options()
-                            .setCompressionType(CompressionType.LZ4_COMPRESSION)
-                            .setBottommostCompressionType(CompressionType.ZSTD_COMPRESSION);
+            case DEFAULT, LOG, DIRECTORY, INDEX -> options(BLOCK);
+            case META -> options(MAIL_BLOCK).setLevel0FileNumCompactionTrigger(MAIL_FILES);
             case OBJECT ->
-                    inBlobFiles(options(), OBJECT_BLOB_MIN)
+                    inBlobFiles(options(BLOCK), OBJECT_BLOB_MIN)
                             .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
             // Large chunks are compressed already.
             case CHUNK ->
-                    inBlobFiles(options(), CHUNK_BLOB_MIN)
+                    inBlobFiles(options(MAIL_BLOCK), CHUNK_BLOB_MIN)
+                            .setLevel0FileNumCompactionTrigger(MAIL_FILES)
                             .setBlobCompressionType(CompressionType.NO_COMPRESSION);
         };
     }
 
-    private ColumnFamilyOptions options() {
+    private ColumnFamilyOptions options(long block) {
         var table =
                 new BlockBasedTableConfig()
+                        .setBlockSize(block)
                         .setBlockCache(cache)
                         .setCacheIndexAndFilterBlocks(true)
                         .setPinL0FilterAndIndexBlocksInCache(true)
                         .setFilterPolicy(own(new BloomFilter(BLOOM_BITS_PER_KEY)));
-        return own(new ColumnFamilyOptions()).setTableFormatConfig(table);
+        return own(new ColumnFamilyOptions())
+                .setTableFormatConfig(table)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION);
     }
 
     private static ColumnFamilyOptions inBlobFiles(ColumnFamilyOptions options, long octetsMin) {
-        return options.setCompressionType(CompressionType.LZ4_COMPRESSION)
-                .setEnableBlobFiles(true)
+        return options.setEnableBlobFiles(true)
                 .setMinBlobSize(octetsMin)
                 .setBlobFileSize(BLOB_FILE_BYTES); // DeletedValues collects garbage
     }

@@ -32,7 +32,9 @@ public enum SmallTable {
     /** See {@code EmbeddedRetentionSettings}. */
     RETENTION(13),
     /** See {@code EmbeddedMessageStore}. */
-    SORT_KEYS(14);
+    SORT_KEYS(14),
+    /** See {@code EmbeddedMessageStore}. */
+    OVERVIEW(15);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

@@ -2,6 +2,7 @@ package io.culver.transfer.grpc;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.FlagChange;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailError;
@@ -11,20 +12,19 @@ import io.culver.model.MailboxSnapshot;
 import io.culver.model.MessageRow;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
+import io.culver.model.SearchCriteria;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.proto.CriteriaCodec;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.IdCodec;
-import io.culver.proto.InternalDateCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.MetaCodec;
-import io.culver.proto.OctetsCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.RowCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.CopyRequest;
 import io.culver.proto.mailbox.v1.CreateRequest;
@@ -36,13 +36,12 @@ import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.OpenRequest;
 import io.culver.proto.mailbox.v1.ReadRequest;
+import io.culver.proto.mailbox.v1.SearchRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.transfer.mailfile.FoundMessage;
 import io.grpc.Channel;
-import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,21 +55,20 @@ import java.util.random.RandomGenerator;
 
 /** Calls the mailbox service for the mail of one account, for imports and exports. */
 public final class AccountMail {
-    /** How many octets of a message one request carries. */
-    private static final int PIECE = 256 * 1024;
-
     private static final int DESCRIBED_AT_ONCE = 500;
 
     private final Channel channel;
     private final ByteString accountId;
     private final RandomGenerator random;
     private final MessagesGrpc.MessagesBlockingV2Stub streams;
+    private final BatchUploads uploads;
 
     public AccountMail(Channel channel, AccountId account, RandomGenerator random) {
         this.channel = channel;
         this.accountId = IdCodec.encode(account);
         this.random = random;
         this.streams = MessagesGrpc.newBlockingV2Stub(channel);
+        this.uploads = new BatchUploads(channel, accountId);
     }
 
     /** All mailboxes and all subscribed names, in the order of LIST. */
@@ -124,11 +122,15 @@ public final class AccountMail {
 
     /** Reads UIDs, flags, dates and sizes of all messages, in the order of their UIDs. */
     public void rows(MailboxSnapshot mailbox, Consumer<List<MessageRow>> consumer) {
+        rows(mailbox, mailbox.uids(), consumer);
+    }
+
+    private void rows(MailboxSnapshot mailbox, UidSet uids, Consumer<List<MessageRow>> consumer) {
         var request =
                 FetchRequest.newBuilder()
                         .setAccountId(accountId)
                         .setMailboxId(mailbox.status().id().value())
-                        .setUids(UidSetCodec.encode(mailbox.uids()))
+                        .setUids(UidSetCodec.encode(uids))
                         .build();
         Responses.takeAll(
                 streams.fetch(request),
@@ -141,9 +143,34 @@ public final class AccountMail {
      * which the service returns no description.
      */
     public void digests(MailboxSnapshot mailbox, BiConsumer<MessageRow, String> consumer) {
+        digests(mailbox, mailbox.uids(), consumer);
+    }
+
+    /** The same for those messages of the snapshot that have this size. */
+    public void digests(
+            MailboxSnapshot mailbox, DataSize size, BiConsumer<MessageRow, String> consumer) {
+        var isOfSize =
+                new SearchCriteria.And(
+                        List.of(
+                                new SearchCriteria.Not(new SearchCriteria.SmallerThan(size)),
+                                new SearchCriteria.Not(new SearchCriteria.LargerThan(size))));
+        var request =
+                SearchRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.status().id().value())
+                        .setCriteria(CriteriaCodec.encode(isOfSize))
+                        .build();
+        UidSet found =
+                UidSetCodec.decode(
+                        ServiceCalls.read(() -> messageCalls().search(request)).getUids());
+        digests(mailbox, found.intersect(mailbox.uids()), consumer);
+    }
+
+    private void digests(
+            MailboxSnapshot mailbox, UidSet uids, BiConsumer<MessageRow, String> consumer) {
         List<MessageRow> rows = new ArrayList<>();
-        if (!mailbox.uids().isEmpty()) {
-            rows(mailbox, rows::addAll);
+        if (!uids.isEmpty()) {
+            rows(mailbox, uids, rows::addAll);
         }
         for (int i = 0; i < rows.size(); i += DESCRIBED_AT_ONCE) {
             List<MessageRow> page = rows.subList(i, Math.min(i + DESCRIBED_AT_ONCE, rows.size()));
@@ -241,43 +268,22 @@ public final class AccountMail {
 
     /** Appends all of these messages or none. After OUTCOME_UNKNOWN, either is possible. */
     public Appended append(MailboxName mailbox, List<FoundMessage> batch) {
-        return append(mailbox, batch, () -> {});
+        return append(mailbox, batch, false, () -> {});
     }
 
     /**
      * As {@link #append(MailboxName, List)}.
      *
+     * @param isIndexed whether the account is indexed afterwards, as no more mail follows at once
      * @param turn returns when the messages, which have been sent then, may become visible. If it
      *     fails, they never will.
      */
-    public Appended append(MailboxName mailbox, List<FoundMessage> batch, Runnable turn) {
-        BlockingClientCall<AppendRequest, AppendResponse> call =
-                streams.withDeadlineAfter(ServiceCalls.UPLOAD).withOnReadyThreshold(PIECE).append();
-        try {
-            ByteString opId = newOpId();
-            for (FoundMessage message : batch) {
-                write(call, start(mailbox, opId, message));
-                ByteString octets = OctetsCodec.encode(message.octets());
-                for (int at = 0; at < octets.size(); at += PIECE) {
-                    ByteString piece = octets.substring(at, Math.min(at + PIECE, octets.size()));
-                    write(call, AppendRequest.newBuilder().setOctets(piece).build());
-                }
-            }
-            await(turn, call);
-            call.halfClose();
-            AppendResponse response = call.read();
-            if (response == null) {
-                throw new MailException(
-                        MailError.OUTCOME_UNKNOWN, "the service ended the call without a response");
-            }
-            List<Uid> uids = new ArrayList<>();
-            UidSetCodec.decode(response.getUids()).forEach(uids::add);
-            return new Appended(response.getMailboxId(), uids);
-        } catch (StatusException e) {
-            throw ServiceCalls.changeFailed(e);
-        } catch (InterruptedException e) {
-            throw ServiceCalls.interrupted(call);
-        }
+    public Appended append(
+            MailboxName mailbox, List<FoundMessage> batch, boolean isIndexed, Runnable turn) {
+        AppendResponse response = uploads.upload(newOpId(), mailbox, batch, isIndexed, turn);
+        List<Uid> uids = new ArrayList<>();
+        UidSetCodec.decode(response.getUids()).forEach(uids::add);
+        return new Appended(response.getMailboxId(), uids);
     }
 
     /**
@@ -297,36 +303,6 @@ public final class AccountMail {
                         .setTarget(target.value())
                         .build();
         var _ = ServiceCalls.change(() -> messageCalls().copy(request));
-    }
-
-    private static void await(Runnable turn, BlockingClientCall<?, ?> call) {
-        try {
-            turn.run();
-        } catch (RuntimeException e) {
-            call.cancel("an earlier call failed", e);
-            throw e;
-        }
-    }
-
-    /** If the service refuses, the call ends early, and the next read throws the reason. */
-    private static void write(
-            BlockingClientCall<AppendRequest, AppendResponse> call, AppendRequest request)
-            throws InterruptedException, StatusException {
-        if (!call.write(request)) {
-            call.read();
-        }
-    }
-
-    private AppendRequest start(MailboxName mailbox, ByteString opId, FoundMessage message) {
-        var start =
-                AppendRequest.Start.newBuilder()
-                        .setAccountId(accountId)
-                        .setOpId(opId)
-                        .setMailbox(mailbox.value())
-                        .setFlags(FlagCodec.encode(message.flags()))
-                        .setOctets(message.octets().size());
-        message.date().ifPresent(date -> start.setInternalDate(InternalDateCodec.encode(date)));
-        return AppendRequest.newBuilder().setStart(start).build();
     }
 
     private MailboxesGrpc.MailboxesBlockingStub mailboxCalls() {

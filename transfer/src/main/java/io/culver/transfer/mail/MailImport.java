@@ -19,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
@@ -35,23 +36,20 @@ public final class MailImport {
      */
     private static final long WAITING_OCTETS_MAX = 16L * 1024 * 1024;
 
+    /** Searches read fewer new messages than this without an index. */
+    private static final int INDEXED_FROM = 100;
+
     private final AccountMail mail;
     private final ImportedFolders folders;
     private final LongConsumer progress;
     private final BiConsumer<String, String> damage;
     private final BiConsumer<String, String> skipped;
 
-    /**
-     * How often each mailbox had each content before the import, less the messages skipped and
-     * those declared by {@link #expect}. Contents without a message left are not in the map.
-     */
-    private final Map<MailboxName, Map<String, Integer>> existing = new HashMap<>();
+    private final Map<MailboxName, ExistingMail> existing = new HashMap<>();
 
-    /** The sizes of these messages: no other message needs to be hashed. */
-    private final Map<MailboxName, Set<DataSize>> existingSizes = new HashMap<>();
-
-    private final Map<MailboxName, UploadBatch> waiting = new LinkedHashMap<>();
+    private final SequencedMap<MailboxName, UploadBatch> waiting = new LinkedHashMap<>();
     private long waitingOctets;
+    private long unindexed;
 
     private final Set<String> refused = new HashSet<>();
     private final UploadQueue uploads;
@@ -102,6 +100,7 @@ public final class MailImport {
         try {
             source.read(visitor);
         } finally {
+            indexAfterLastBatch();
             flush();
         }
         octetsBefore += source.size().octets();
@@ -117,7 +116,9 @@ public final class MailImport {
      */
     public void expect(FoundFolder folder, Iterable<String> digests) {
         MailboxName mailbox = folders.mailbox(folder.name());
-        digests.forEach(digest -> claim(mailbox, digest));
+        if (folders.create(mailbox)) {
+            digests.forEach(existing(mailbox)::exclude);
+        }
     }
 
     /** The account's mailboxes with a special use. RFC 6154 */
@@ -139,10 +140,10 @@ public final class MailImport {
         }
         var size = new DataSize(message.octets().size());
         // Visits all, as each must be read before it gets a message.
-        long candidates = missing.stream().filter(mailbox -> mayHave(mailbox, size)).count();
+        long candidates = missing.stream().filter(mailbox -> existing(mailbox).has(size)).count();
         if (candidates > 0) { // else the digest is not needed
             String digest = ContentDigest.of(message.octets());
-            missing.removeIf(mailbox -> claim(mailbox, digest));
+            missing.removeIf(mailbox -> existing(mailbox).claim(size, digest));
         }
         if (missing.isEmpty()) {
             alreadyThere++;
@@ -156,6 +157,7 @@ public final class MailImport {
             upload = waiting.computeIfAbsent(first, UploadBatch::new);
         }
         upload.add(message, mailboxes);
+        unindexed++;
         waitingOctets += message.octets().size();
         if (size.octets() > WAITING_OCTETS_MAX) {
             flush(); // the next message may need this one's memory
@@ -174,39 +176,17 @@ public final class MailImport {
         return true;
     }
 
-    private boolean mayHave(MailboxName mailbox, DataSize size) {
-        return !left(mailbox).isEmpty()
-                && existingSizes.getOrDefault(mailbox, Set.of()).contains(size);
-    }
-
-    /** Claims an existing message with this content, so that it is not claimed again. */
-    private boolean claim(MailboxName mailbox, String digest) {
-        Map<String, Integer> left = left(mailbox);
-        boolean isThere = left.containsKey(digest);
-        left.computeIfPresent(digest, (_, count) -> count == 1 ? null : count - 1);
-        return isThere;
-    }
-
-    /** The existing contents of a mailbox that can still be claimed. */
-    private Map<String, Integer> left(MailboxName mailbox) {
-        return existing.computeIfAbsent(mailbox, this::digests);
-    }
-
     /** Must be called before this import adds a message to the mailbox. */
-    private Map<String, Integer> digests(MailboxName mailbox) {
-        Map<String, Integer> digests = new HashMap<>();
-        if (!folders.create(mailbox)) {
-            return digests;
+    private ExistingMail existing(MailboxName mailbox) {
+        return existing.computeIfAbsent(mailbox, _ -> new ExistingMail(mail, mail.open(mailbox)));
+    }
+
+    /** Indexing would slow the import down, and takes less time in large runs. */
+    private void indexAfterLastBatch() {
+        if (unindexed >= INDEXED_FROM && !waiting.isEmpty()) {
+            waiting.sequencedValues().getLast().indexAfterwards();
+            unindexed = 0;
         }
-        Set<DataSize> sizes = new HashSet<>();
-        mail.digests(
-                mail.open(mailbox),
-                (row, digest) -> {
-                    digests.merge(digest, 1, Integer::sum);
-                    sizes.add(row.size());
-                });
-        existingSizes.put(mailbox, sizes);
-        return digests;
     }
 
     private void flush() {

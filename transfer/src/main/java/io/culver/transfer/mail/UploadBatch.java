@@ -13,11 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Messages that are appended to one mailbox by one call, and then copied to others if needed. */
 final class UploadBatch {
     /** Limits of a batch: large enough to share the cost of a commit, small enough to repeat. */
-    private static final int MESSAGES_MAX = 128;
+    private static final int MESSAGES_MAX = 1_000;
 
     private static final long OCTETS_MAX = 4L * 1024 * 1024;
 
@@ -32,6 +33,7 @@ final class UploadBatch {
     private final Map<MailboxName, List<Integer>> copies = new LinkedHashMap<>();
 
     private long octets;
+    private boolean isIndexed;
 
     UploadBatch(MailboxName mailbox) {
         this.mailbox = mailbox;
@@ -59,6 +61,11 @@ final class UploadBatch {
         octets += message.octets().size();
     }
 
+    /** Has the account indexed after this batch. */
+    void indexAfterwards() {
+        isIndexed = true;
+    }
+
     long octets() {
         return octets;
     }
@@ -69,20 +76,20 @@ final class UploadBatch {
     }
 
     /**
-     * Appends all messages in one commit. If one is refused, appends each by itself.
+     * Appends all messages in one commit. If one is refused, appends each half by itself.
      *
      * @param turn returns when the messages may become visible; may be called repeatedly
      */
     Result send(AccountMail mail, Runnable turn) {
         AccountMail.Appended appended;
         try {
-            appended = mail.append(mailbox, messages, turn);
+            appended = mail.append(mailbox, messages, isIndexed, turn);
         } catch (MailException refusal) {
             if (!MESSAGE_ERRORS.contains(refusal.error())) {
                 throw refusal;
             }
             turn.run();
-            return messages.size() == 1 ? refused(mail, refusal) : sendEach(mail);
+            return messages.size() == 1 ? refused(mail, refusal) : sendHalves(mail);
         }
         copies.forEach((target, which) -> mail.copy(appended, which, target));
         return new Result(messages.size(), octets, List.of());
@@ -111,24 +118,27 @@ final class UploadBatch {
         return new Result(0, 0, List.of(new Refused(message.where(), reason, false)));
     }
 
-    private Result sendEach(AccountMail mail) {
-        long sent = 0;
-        long sentOctets = 0;
-        List<Refused> refused = new ArrayList<>();
-        for (int i = 0; i < messages.size(); i++) {
-            int index = i;
-            UploadBatch single = new UploadBatch(mailbox);
-            single.add(
-                    messages.get(i),
-                    copies.entrySet().stream()
-                            .filter(copy -> copy.getValue().contains(index))
-                            .map(Map.Entry::getKey)
-                            .toList());
-            Result result = single.send(mail, () -> {});
-            sent += result.messages();
-            sentOctets += result.octets();
-            refused.addAll(result.refused());
-        }
-        return new Result(sent, sentOctets, refused);
+    private Result sendHalves(AccountMail mail) {
+        int half = messages.size() / 2;
+        Result first = part(0, half).send(mail, () -> {});
+        Result second = part(half, messages.size()).send(mail, () -> {});
+        return new Result(
+                first.messages + second.messages,
+                first.octets + second.octets,
+                Stream.concat(first.refused.stream(), second.refused.stream()).toList());
+    }
+
+    private UploadBatch part(int from, int to) {
+        var part = new UploadBatch(mailbox);
+        part.isIndexed = isIndexed;
+        messages.subList(from, to).forEach(it -> part.add(it, List.of()));
+        copies.forEach((target, all) -> {
+            List<Integer> own =
+                    all.stream().filter(it -> it >= from && it < to).map(it -> it - from).toList();
+            if (!own.isEmpty()) {
+                part.copies.put(target, own);
+            }
+        });
+        return part;
     }
 }

@@ -49,6 +49,12 @@ record FromLine(String sender, Optional<InternalDate> date) {
                             + ("(?:\\s+(?<zone2>" + ZONE + "))?")
                             + "(?:\\s+remote from .*|\\s*\\(.*\\))?$");
 
+    /** The form of RFC 4155, which nearly all lines have. Matching it takes a fifth of the time. */
+    private static final Pattern USUAL =
+            Pattern.compile(
+                    "([!-~]++) ++(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun) ([A-Z][a-z]{2}) ++(\\d\\d?)"
+                            + " (\\d\\d):(\\d\\d):([0-5]\\d) (\\d{4})");
+
     /** A date in another language or order. */
     private static final Pattern LIKE_A_DATE =
             Pattern.compile("(?s)(?=.*\\d[:.]\\d\\d).*\\b(?:19|20)\\d\\d\\b.*");
@@ -72,9 +78,30 @@ record FromLine(String sender, Optional<InternalDate> date) {
     /** Parses what follows "From". */
     static FromLine parse(String rest) {
         String text = rest.strip();
+        Matcher usual = USUAL.matcher(text);
+        Optional<InternalDate> usualDate = usual.matches() ? usualDate(usual) : Optional.empty();
+        if (usualDate.isPresent()) {
+            return new FromLine(usual.group(1), usualDate);
+        }
         Matcher parts = DATE.matcher(text);
         Optional<InternalDate> date = parts.find() ? date(parts) : Optional.empty();
         return new FromLine(date.isEmpty() ? text : text.substring(0, parts.start()).strip(), date);
+    }
+
+    private static Optional<InternalDate> usualDate(Matcher parts) {
+        try {
+            LocalDateTime time =
+                    LocalDateTime.of(
+                            Integer.parseInt(parts.group(7)),
+                            MONTHS.indexOf(parts.group(2).toLowerCase(Locale.ROOT)) + 1,
+                            Integer.parseInt(parts.group(3)),
+                            Integer.parseInt(parts.group(4)),
+                            Integer.parseInt(parts.group(5)),
+                            Integer.parseInt(parts.group(6)));
+            return Optional.of(InternalDate.of(time.atOffset(ZoneOffset.UTC)));
+        } catch (DateTimeException | IllegalArgumentException notADate) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<InternalDate> date(Matcher parts) {

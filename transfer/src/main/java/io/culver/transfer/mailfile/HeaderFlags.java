@@ -15,6 +15,21 @@ import java.util.regex.Pattern;
 
 /** Reads the flags that mail programs store in the headers of messages. */
 final class HeaderFlags {
+    /** The fields that this class reads. */
+    static final List<String> FIELDS =
+            List.of(
+                    "Status",
+                    "Subject",
+                    "X-Status",
+                    "X-Keywords",
+                    "X-Label",
+                    "X-Mozilla-Status",
+                    "X-Mozilla-Status2",
+                    "X-Mozilla-Keys",
+                    "X-Evolution",
+                    "X-KMail-EncryptionState",
+                    "X-IMAP");
+
     /** {@code X-Mozilla-Status}: a hexadecimal number with a bit for each flag. */
     private static final Map<Integer, Flag> MOZILLA =
             Map.of(
@@ -69,6 +84,9 @@ final class HeaderFlags {
                     'F',
                     Flag.of("$Forwarded"));
 
+    private static final Pattern STATUS = Pattern.compile("[A-Z $]*");
+    private static final Pattern BITS = Pattern.compile("[0-9A-Fa-f]{1,8}");
+
     private HeaderFlags() {}
 
     static Flags of(HeaderBlock header) {
@@ -87,7 +105,8 @@ final class HeaderFlags {
             for (String field : List.of("Status", "X-Status")) {
                 String value = value(header, field);
                 // Other programs write words, such as "Failed".
-                for (char letter : value.matches("[A-Z $]*") ? value.toCharArray() : new char[0]) {
+                boolean hasLetters = STATUS.matcher(value).matches();
+                for (char letter : hasLetters ? value.toCharArray() : new char[0]) {
                     Optional.ofNullable(letters.get(letter)).ifPresent(flags::add);
                 }
             }
@@ -114,6 +133,9 @@ final class HeaderFlags {
 
     /** Some programs write commas between keywords, most only spaces. */
     private static void keywords(String names, List<Flag> flags) {
+        if (names.isEmpty()) {
+            return;
+        }
         for (String name : names.split(names.contains(",") ? "," : "\\s+", -1)) {
             Keyword.of(name).ifPresent(flags::add);
         }
@@ -145,7 +167,7 @@ final class HeaderFlags {
 
     private static Optional<Integer> bits(HeaderBlock header, String field) {
         String bits = value(header, field);
-        return bits.matches("[0-9A-Fa-f]{1,8}")
+        return BITS.matcher(bits).matches()
                 ? Optional.of(Integer.parseUnsignedInt(bits, 16))
                 : Optional.empty();
     }

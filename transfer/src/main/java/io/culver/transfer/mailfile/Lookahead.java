@@ -1,5 +1,6 @@
 package io.culver.transfer.mailfile;
 
+import io.culver.mime.OctetScan;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -88,12 +89,8 @@ final class Lookahead {
      */
     int lineEnd(int ahead) {
         int length = available(ahead + LINE_MAX);
-        for (int i = ahead; i < length; i++) {
-            if (octets[at + i] == '\n') {
-                return i + 1;
-            }
-        }
-        return Math.max(length, ahead);
+        int feed = OctetScan.find(octets, at + ahead, at + length, '\n') - at;
+        return feed < length ? feed + 1 : Math.max(length, ahead);
     }
 
     boolean startsWith(int ahead, String text) {

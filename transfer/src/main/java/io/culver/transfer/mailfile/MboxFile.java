@@ -11,11 +11,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads the messages of mbox files with their flags, dates and Gmail labels. */
 final class MboxFile {
     static final String EMPTY = "message is empty";
     static final String CUT = "message is cut off";
+
+    /** The fields with flags, labels and dates. */
+    private static final String[] FIELDS =
+            Stream.concat(
+                            HeaderFlags.FIELDS.stream(),
+                            Stream.of("Received", "Date", TakeoutLabels.FIELD))
+                    .toArray(String[]::new);
 
     private final MessageBuffer buffer = new MessageBuffer();
     private final MailVisitor visitor;
@@ -104,7 +112,7 @@ final class MboxFile {
     }
 
     private void take(String where, Place place, FromLine from, Octets octets) {
-        HeaderBlock header = HeaderBlock.of(octets.shared());
+        HeaderBlock header = HeaderBlock.firstOf(octets.shared(), FIELDS);
         if (HeaderFlags.isExpunged(header)) {
             visitor.skipped(where, "was deleted in Thunderbird");
         } else if (HeaderFlags.isFolderData(header)) {

@@ -96,6 +96,12 @@ final class MboxSplitter {
         boolean isAtLineStart = true; // not within a line that is longer than LINE_MAX
         int trailing = 0;
         while (in.hasMore()) {
+            int plain = isAtLineStart ? plainLines() : 0;
+            if (plain > 0) {
+                in.read(plain, message);
+                trailing = 0;
+                continue;
+            }
             if (isAtLineStart && (!isOfCulver || in.startsWith(0, FromLine.START))) {
                 found = start.separator(0, trailing > 0);
                 if (found.isPresent()) {
@@ -121,6 +127,26 @@ final class MboxSplitter {
             }
         }
         return trailing;
+    }
+
+    /**
+     * The length of the next lines that are not empty, and certainly neither quoted nor a
+     * separator. Most are like this, and are copied together.
+     */
+    private int plainLines() {
+        int length = 0;
+        while (length < Lookahead.LINE_MAX) {
+            int end = in.lineEnd(length);
+            if (end - length <= "\r\n".length()
+                    || in.peek(end - 1) != '\n'
+                    || in.peek(length) == 'F'
+                    || in.peek(length) == '>'
+                    || start.endsLikeYear(end)) {
+                break;
+            }
+            length = end;
+        }
+        return length;
     }
 
     /** Reads the text before a separator in its line, unless it is zeros or a byte order mark. */

@@ -1,6 +1,7 @@
 package io.culver.transfer.mailfile;
 
 import io.culver.file.PrivateFiles;
+import io.culver.mime.OctetScan;
 import io.culver.model.Octets;
 import java.io.EOFException;
 import java.io.IOException;
@@ -116,6 +117,9 @@ final class MessageBuffer extends OutputStream {
     Octets withCrLf(long from, long to) throws IOException {
         var counting = new CrLf(null);
         scan(from, to, counting);
+        if (counting.length == to - from) {
+            return exact(from, to);
+        }
         byte[] octets = new byte[counting.length];
         scan(from, to, new CrLf(octets));
         return Octets.wrap(octets);
@@ -169,8 +173,8 @@ final class MessageBuffer extends OutputStream {
         @Override
         public void accept(byte[] octets, int from, int to) {
             int begin = from;
-            for (int i = from; i < to; i++) {
-                if (octets[i] == '\n' && (i > from ? octets[i - 1] : last) != '\r') {
+            for (int i = feed(octets, from, to); i < to; i = feed(octets, i + 1, to)) {
+                if ((i > from ? octets[i - 1] : last) != '\r') {
                     copy(octets, begin, i);
                     begin = i;
                     if (target != null) {
@@ -181,6 +185,10 @@ final class MessageBuffer extends OutputStream {
             }
             copy(octets, begin, to);
             last = to > from ? octets[to - 1] : last;
+        }
+
+        private static int feed(byte[] octets, int from, int to) {
+            return OctetScan.find(octets, from, to, '\n');
         }
 
         private void copy(byte[] octets, int from, int to) {

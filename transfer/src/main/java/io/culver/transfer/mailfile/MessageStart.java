@@ -142,13 +142,10 @@ final class MessageStart {
      * last line end, or a crash left zeros. Returns 0 if there is none.
      */
     int separatorWithin(int end) {
-        // Nearly all lines are ruled out by their end, which is not a year.
-        int last = end - (end > 1 && in.peek(end - 2) == '\r' ? 3 : 2);
-        for (int i = last; i > last - 4; i--) {
-            if (i < 0 || in.peek(i) < '0' || in.peek(i) > '9') {
-                return 0;
-            }
+        if (!endsLikeYear(end)) {
+            return 0;
         }
+        int last = lastOfLine(end);
         for (int at = last; at > Math.max(0, last - LINE_MAX); at--) {
             if (in.peek(at) == 'F' && in.startsWith(at, FromLine.START)) {
                 boolean isQuoted = " \t>|:\"".indexOf(in.peek(at - 1)) >= 0;
@@ -163,6 +160,23 @@ final class MessageStart {
             }
         }
         return 0;
+    }
+
+    /**
+     * Nearly all lines do not, so that no separator is {@linkplain #separatorWithin within} them.
+     */
+    boolean endsLikeYear(int end) {
+        int last = lastOfLine(end);
+        for (int i = last; i > last - 4; i--) {
+            if (i < 0 || in.peek(i) < '0' || in.peek(i) > '9') {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int lastOfLine(int end) {
+        return end - (end > 1 && in.peek(end - 2) == '\r' ? 3 : 2);
     }
 
     /** Where the header begins. Some programs put a From line before one that a message has. */

@@ -19,7 +19,6 @@ import io.culver.proto.model.v1.ModelProto;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.UUID;
@@ -30,6 +29,10 @@ import java.util.function.IntPredicate;
  * decoding and encoding them again.
  */
 public final class StoredMeta {
+    /** The parts of an {@link #overview}. */
+    public static final Set<MetaPart> OVERVIEW =
+            Set.of(MetaPart.ENVELOPE_TEXT, MetaPart.STRUCTURE_TEXT);
+
     private final ByteString stored;
 
     private StoredMeta(ByteString stored) {
@@ -47,7 +50,13 @@ public final class StoredMeta {
 
     /** Encodes a meta to be stored for this content, in a frame that detects damage and mix-ups. */
     public static byte[] seal(AccountId account, EmailId email, MessageMeta meta) {
-        return ChecksummedFrame.seal(MetaCodec.encode(meta), place(account, email)).toArray();
+        return ChecksummedFrame.seal(MetaCodec.encode(meta), place(account, email)).shared();
+    }
+
+    /** What {@link #seal} returned, with only the parts for a list of messages: about an eighth. */
+    public static byte[] overview(AccountId account, EmailId email, byte[] sealed) {
+        ByteString parts = open(account, email, sealed).only(OVERVIEW);
+        return ChecksummedFrame.seal(parts, place(account, email)).shared();
     }
 
     /**
@@ -100,25 +109,32 @@ public final class StoredMeta {
             return stored;
         }
         try {
-            BitSet existing = new BitSet();
-            cut(field -> {
-                existing.set(field);
-                return false;
-            });
-            if (parts.contains(MetaPart.STRUCTURE_TEXT) && hasGlobalMessage()) {
-                existing.clear(ModelProto.MessageMeta.STRUCTURE_TEXT_FIELD_NUMBER);
-            }
+            BitSet existing = usableFields(parts.contains(MetaPart.STRUCTURE_TEXT));
             BitSet wanted = new BitSet();
-            parts.forEach(part -> wanted.set(field(part, existing)));
+            for (MetaPart part : parts) {
+                wanted.set(field(part, existing));
+            }
             return cut(wanted::get);
         } catch (IOException _) {
             throw damaged();
         }
     }
 
-    private boolean hasGlobalMessage() throws IOException {
-        ByteString text = cut(field -> field == ModelProto.MessageMeta.STRUCTURE_TEXT_FIELD_NUMBER);
-        return PlainText.hasGlobalMessage(text.toString(StandardCharsets.ISO_8859_1));
+    /** The numbers of the fields, without that of a structure's text that must not be sent. */
+    private BitSet usableFields(boolean checksStructure) throws IOException {
+        BitSet fields = new BitSet();
+        CodedInputStream in = stored.newCodedInput();
+        while (!in.isAtEnd()) {
+            int tag = in.readTag();
+            int field = WireFormat.getTagFieldNumber(tag);
+            if (checksStructure && field == ModelProto.MessageMeta.STRUCTURE_TEXT_FIELD_NUMBER) {
+                fields.set(field, !PlainText.hasGlobalMessage(in.readString()));
+            } else {
+                fields.set(field);
+                in.skipField(tag);
+            }
+        }
+        return fields;
     }
 
     /** The field that has this part, or what replaces it. */
@@ -152,7 +168,7 @@ public final class StoredMeta {
             int tag = in.readTag();
             in.skipField(tag);
             if (!isWanted.test(WireFormat.getTagFieldNumber(tag))) {
-                cut = cut.concat(stored.substring(first, begin));
+                cut = first == begin ? cut : cut.concat(stored.substring(first, begin));
                 first = in.getTotalBytesRead();
             }
         }

@@ -6,6 +6,7 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.NewContent;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -76,6 +77,24 @@ final class CassandraMessageStore implements MessageStore {
         Octets keys = SortKeysCodec.encode(account, id, meta);
         client.row(CqlClient.together(List.of(insertion, sortKeys.insertion(account, id, keys))));
         recent.add(new Key(account, id), Octets.wrap(sealed));
+    }
+
+    /** One mutation for each partition. Not cached: an import would displace what is read soon. */
+    @Override
+    public void putAll(AccountId account, List<NewContent> contents) {
+        Map<Long, List<BoundStatement>> buckets = new HashMap<>();
+        for (NewContent content : contents) {
+            EmailId id = content.email();
+            byte[] sealed = StoredMeta.seal(account, id, content.meta());
+            Octets keys = SortKeysCodec.encode(account, id, content.meta());
+            var rows = buckets.computeIfAbsent(MessageMetaTable.bucket(id), _ -> new ArrayList<>());
+            rows.add(
+                    content.chunk()
+                            .map(chunk -> metas.insertion(account, id, sealed, chunk))
+                            .orElseGet(() -> metas.insertion(account, id, sealed)));
+            rows.add(sortKeys.insertion(account, id, keys));
+        }
+        var _ = client.all(buckets.values().stream().map(CqlClient::together).toList());
     }
 
     @Override

@@ -1,11 +1,15 @@
 package io.culver.mailbox.store.embedded;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.CallSizes;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
+import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
@@ -19,9 +23,11 @@ import java.util.Map;
  */
 final class EmbeddedBlobStore implements BlobStore {
     private final Database database;
+    private final SmallMessages small;
 
     EmbeddedBlobStore(Database database) {
         this.database = database;
+        this.small = new SmallMessages(database);
     }
 
     @Override
@@ -32,7 +38,13 @@ final class EmbeddedBlobStore implements BlobStore {
     @Override
     public void put(BlobId blob, int chunk, Octets octets) {
         CallSizes.checkChunk(octets);
-        database.putUnsynced(ColumnFamily.CHUNK, key(blob, chunk), octets.toArray());
+        database.putUnsynced(ColumnFamily.CHUNK, key(blob, chunk), octets.shared());
+    }
+
+    /** Adds the first chunk of a blob to a batch. */
+    static void addFirst(BlobId blob, Octets octets, Batch batch) {
+        CallSizes.checkChunk(octets);
+        batch.put(ColumnFamily.CHUNK, key(blob, 0), octets.shared());
     }
 
     @Override
@@ -53,6 +65,32 @@ final class EmbeddedBlobStore implements BlobStore {
                         .iterator();
         for (BlobId blob : blobs) {
             rows.next().ifPresent(row -> found.put(blob, Octets.wrap(row)));
+        }
+        return found;
+    }
+
+    /**
+     * Looks in both places whatever the format, as stores keep their rows when they are upgraded.
+     */
+    @Override
+    public Map<BlobId, Octets> beginnings(AccountId account, Map<EmailId, Blob> messages) {
+        Map<EmailId, Octets> byEmail =
+                database.hasLatestFormat() ? small.readable(account, messages.keySet()) : Map.of();
+        Map<BlobId, Octets> found = HashMap.newHashMap(messages.size());
+        Map<BlobId, EmailId> rest = new HashMap<>();
+        messages.forEach((email, blob) -> {
+            Octets chunk = byEmail.get(email);
+            if (chunk == null) {
+                rest.put(blob.id(), email);
+            } else {
+                found.put(blob.id(), chunk);
+            }
+        });
+        if (!rest.isEmpty()) {
+            found.putAll(beginnings(rest.keySet()));
+            rest.keySet().removeIf(found::containsKey);
+            rest.forEach((blob, email) ->
+                    small.readAlone(account, email).ifPresent(it -> found.put(blob, it)));
         }
         return found;
     }

@@ -5,13 +5,16 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.NewContent;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
+import io.culver.model.MetaPart;
 import io.culver.model.Octets;
+import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.RowKeys;
@@ -22,10 +25,12 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Message metas and sort keys in RocksDB, both with the key {@code account email-id}. Writes are
- * not synchronous: the next append to an account's log makes them durable.
+ * Message metas and sort keys in RocksDB, both with the key {@code account email-id}; in the latest
+ * format also overviews, which are copies of a part of the metas. Writes are not synchronous: the
+ * next append to an account's log makes them durable.
  */
 final class EmbeddedMessageStore implements MessageStore {
     /** Rows per read. Small, as a read from RocksDB costs little. */
@@ -37,12 +42,17 @@ final class EmbeddedMessageStore implements MessageStore {
      */
     private static final int DENSE = 4;
 
+    /** So few messages wait in memory for their log entry, and are one write with it. */
+    private static final int CARRIED = 8;
+
     private final Database database;
     private final EmbeddedBlobStore blobs;
+    private final SmallMessages small;
 
     EmbeddedMessageStore(Database database, EmbeddedBlobStore blobs) {
         this.database = database;
         this.blobs = blobs;
+        this.small = new SmallMessages(database);
     }
 
     @Override
@@ -51,6 +61,12 @@ final class EmbeddedMessageStore implements MessageStore {
         byte[] sortKeys = SortKeysCodec.encode(account, id, meta).toArray();
         database.putUnsynced(ColumnFamily.META, key(account, id), stored);
         database.putUnsynced(ColumnFamily.DEFAULT, sortKeysKey(account, id.value()), sortKeys);
+        if (database.hasLatestFormat()) {
+            database.putUnsynced(
+                    ColumnFamily.DEFAULT,
+                    overviewKey(account, id.value()),
+                    StoredMeta.overview(account, id, stored));
+        }
     }
 
     /** Whether no row makes the caller wait for the disk. */
@@ -61,16 +77,63 @@ final class EmbeddedMessageStore implements MessageStore {
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta, Octets chunk) {
-        blobs.put(meta.blob(), 0, chunk);
-        put(account, id, meta);
+        put(account, id, meta); // first: after a crash, sweeping finds the chunk by its meta
+        if (database.hasLatestFormat()) {
+            small.put(account, id, chunk);
+        } else {
+            blobs.put(meta.blob(), 0, chunk);
+        }
+    }
+
+    @Override
+    public void putAll(AccountId account, List<NewContent> contents) {
+        if (contents.size() <= CARRIED) {
+            contents.forEach(it -> put(account, it));
+        } else {
+            database.writeUnsynced(batch -> contents.forEach(it -> add(account, it, batch)));
+        }
+    }
+
+    private void add(AccountId account, NewContent content, Batch batch) {
+        EmailId id = content.email();
+        MessageMeta meta = content.meta();
+        byte[] stored = StoredMeta.seal(account, id, meta);
+        if (database.hasLatestFormat()) {
+            batch.put(
+                    ColumnFamily.DEFAULT,
+                    overviewKey(account, id.value()),
+                    StoredMeta.overview(account, id, stored));
+            content.chunk().ifPresent(chunk -> SmallMessages.add(account, id, chunk, batch));
+        } else {
+            content.chunk()
+                    .ifPresent(chunk -> EmbeddedBlobStore.addFirst(meta.blob(), chunk, batch));
+        }
+        batch.put(ColumnFamily.META, key(account, id), stored);
+        batch.put(
+                ColumnFamily.DEFAULT,
+                sortKeysKey(account, id.value()),
+                SortKeysCodec.encode(account, id, meta).shared());
     }
 
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
-        return new MetaRanges(database)
+        return new MetaRanges(database, ColumnFamily.META, id -> RowKeys.of(account.value(), id))
                 .read(account, ids, some -> rows(account, some))
                 .orElseGet(() -> MetaPage.read(account, ids, BATCH, some -> rows(account, some)));
+    }
+
+    @Override
+    public MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
+        if (!database.hasLatestFormat()
+                || parts.isEmpty()
+                || !StoredMeta.OVERVIEW.containsAll(parts)) {
+            return get(account, ids);
+        }
+        CallSizes.checkIds(ids);
+        return new MetaRanges(database, ColumnFamily.DEFAULT, id -> overviewKey(account, id))
+                .read(account, ids, some -> rows(account, some))
+                .orElseGet(() -> get(account, ids));
     }
 
     private Map<EmailId, byte[]> rows(AccountId account, List<EmailId> ids) {
@@ -100,6 +163,8 @@ final class EmbeddedMessageStore implements MessageStore {
     @Override
     public void delete(AccountId account, EmailId id) {
         database.writeUnsynced(batch -> {
+            SmallMessages.delete(account, id, batch);
+            batch.delete(ColumnFamily.DEFAULT, overviewKey(account, id.value()));
             batch.delete(ColumnFamily.META, key(account, id));
             batch.delete(ColumnFamily.DEFAULT, sortKeysKey(account, id.value()));
         });
@@ -155,8 +220,15 @@ final class EmbeddedMessageStore implements MessageStore {
     }
 
     private static byte[] sortKeysKey(AccountId account, long id) {
-        byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(id).array();
-        return SmallTable.SORT_KEYS.key(account.value(), number);
+        return SmallTable.SORT_KEYS.key(account.value(), number(id));
+    }
+
+    private static byte[] overviewKey(AccountId account, long id) {
+        return SmallTable.OVERVIEW.key(account.value(), number(id));
+    }
+
+    private static byte[] number(long id) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(id).array();
     }
 
     private static byte[] key(AccountId account, EmailId id) {

@@ -8,13 +8,14 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
-import io.culver.storage.embedded.RowKeys;
+import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 
 /**
  * Reads the metas of ids that are close to each other as one range, which costs a fraction of as
@@ -30,15 +31,25 @@ final class MetaRanges {
     /** Size at which a range ends. The caller handles it while the next one is read. */
     private static final DataSize SIZE = DataSize.ofKibibytes(512);
 
-    private final Database database;
+    /** If a range lacks more rows, all are read in another way. */
+    private static final int MISSING_MAX = 32;
 
-    MetaRanges(Database database) {
+    private final Database database;
+    private final ColumnFamily family;
+    private final LongFunction<byte[]> key;
+
+    /**
+     * @param key of the row with an email id, with which it ends
+     */
+    MetaRanges(Database database, ColumnFamily family, LongFunction<byte[]> key) {
         this.database = database;
+        this.family = family;
+        this.key = key;
     }
 
     /**
-     * Reads the first of these ids. Returns empty if they are not close to each other, or a row is
-     * damaged; then each must be read by its key.
+     * Reads the first of these ids. Returns empty if they are not close to each other, many rows
+     * are missing, or one is damaged; then each must be read by its key.
      *
      * @param byKey reads rows by their keys
      */
@@ -51,7 +62,7 @@ final class MetaRanges {
             return Optional.empty();
         }
         try {
-            return Optional.of(range(account, close, byKey));
+            return range(account, close, byKey).filter(it -> it.damaged().isEmpty());
         } catch (MailException failure) {
             if (failure.error() == MailError.CORRUPTION) {
                 return Optional.empty();
@@ -74,25 +85,34 @@ final class MetaRanges {
         return ids.subList(0, count);
     }
 
-    private MetaPage range(
+    private Optional<MetaPage> range(
             AccountId account,
             List<EmailId> ids,
             Function<List<EmailId>, Map<EmailId, byte[]>> byKey) {
         List<Map.Entry<EmailId, byte[]>> rows =
                 database.scan(
-                        ColumnFamily.META,
-                        RowKeys.of(account.value(), ids.getFirst().value()),
-                        RowKeys.of(account.value(), ids.getLast().value() + 1),
+                        family,
+                        key.apply(ids.getFirst().value()),
+                        key.apply(ids.getLast().value() + 1),
                         SIZE,
-                        (key, value) -> Map.entry(new EmailId(RowKeys.number(key)), value));
+                        (row, value) -> Map.entry(email(row), value));
         long octets = rows.stream().mapToLong(row -> row.getValue().length).sum();
         long end = octets < SIZE.octets() ? Long.MAX_VALUE : rows.getLast().getKey().value();
         List<EmailId> covered = ids.stream().takeWhile(id -> id.value() <= end).toList();
         Map<EmailId, byte[]> found = HashMap.newHashMap(covered.size());
         rows.forEach(row -> found.put(row.getKey(), row.getValue()));
-        found.keySet().retainAll(Set.copyOf(covered));
-        // Only a look-up by its key decides that a row does not exist.
-        found.putAll(byKey.apply(covered.stream().filter(id -> !found.containsKey(id)).toList()));
-        return MetaPage.read(account, covered, covered.size(), _ -> found);
+        List<EmailId> missing = covered.stream().filter(id -> !found.containsKey(id)).toList();
+        if (missing.size() > MISSING_MAX) {
+            return Optional.empty();
+        }
+        if (found.size() + missing.size() > covered.size()) {
+            found.keySet().retainAll(Set.copyOf(covered));
+        }
+        found.putAll(byKey.apply(missing)); // only this decides that a row does not exist
+        return Optional.of(MetaPage.read(account, covered, covered.size(), _ -> found));
+    }
+
+    private static EmailId email(byte[] key) {
+        return new EmailId(ByteBuffer.wrap(key).getLong(key.length - Long.BYTES));
     }
 }

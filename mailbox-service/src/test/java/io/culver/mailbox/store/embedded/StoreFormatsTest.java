@@ -1,0 +1,140 @@
+package io.culver.mailbox.store.embedded;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mailbox.ingest.ContentBlob;
+import io.culver.mailbox.ingest.ContentWriter;
+import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.NewContent;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
+import io.culver.model.BlobId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.Span;
+import io.culver.storage.embedded.EmbeddedConfig;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A store of format 2 keeps its format until it is upgraded, and has all its mail afterwards. */
+class StoreFormatsTest {
+    private static final int MESSAGES = 100;
+    private static final String SECOND = "culver-store 2\n";
+    private static final String THIRD = "culver-store 3\n";
+
+    private final AccountId account = new AccountId(UUID.randomUUID());
+    private final SequencedMap<EmailId, Blob> contents = new LinkedHashMap<>();
+    @TempDir private Path folder;
+    private Path directory;
+
+    @BeforeEach
+    void fillAStoreOfTheSecondFormat() throws IOException {
+        directory = Files.createDirectory(folder.resolve("store"));
+        Files.writeString(directory.resolve("FORMAT"), SECOND);
+        try (Store store = open(false)) {
+            add(store);
+        }
+    }
+
+    @Test
+    void keepsRowsWhereEarlierVersionsFindThem() throws IOException {
+        try (Store store = open(false)) {
+            assertEquals(MESSAGES, foundByBlobIds(store));
+            assertHasAll(store);
+            store.backup().writeTo(folder.resolve("backup"));
+        }
+        assertEquals(SECOND, Files.readString(directory.resolve("FORMAT")));
+        assertEquals(SECOND, Files.readString(folder.resolve("backup/FORMAT")));
+    }
+
+    @Test
+    void readsTheRowsOfBothFormatsAfterAnUpgrade() throws IOException {
+        try (Store store = open(true)) {
+            add(store);
+        }
+        assertEquals(THIRD, Files.readString(directory.resolve("FORMAT")));
+        try (Store store = open(false)) {
+            add(store);
+            assertEquals(MESSAGES, foundByBlobIds(store));
+            assertHasAll(store);
+        }
+    }
+
+    /** An empty file is written again with the second format. */
+    @Test
+    void readsNewRowsWhateverTheFileSays() throws IOException {
+        try (Store store = open(true)) {
+            add(store);
+        }
+        Files.writeString(directory.resolve("FORMAT"), "");
+        try (Store store = open(false)) {
+            assertHasAll(store);
+        }
+    }
+
+    private Store open(boolean upgradesFormat) {
+        var memory = DataSize.ofMebibytes(8);
+        return EmbeddedStore.open(new EmbeddedConfig(directory, memory, memory, upgradesFormat));
+    }
+
+    /** Adds one message by itself, and the others together. */
+    private void add(Store store) {
+        List<NewContent> added = new ArrayList<>();
+        for (int i = 0; i < MESSAGES; i++) {
+            var email = new EmailId(contents.size() + 1);
+            byte[] octets = octets(email);
+            BlobId blob = ContentBlob.of(account, email);
+            var writer =
+                    new ContentWriter(
+                            store.blobs(),
+                            new PendingWrites(Runnable::run),
+                            blob,
+                            new DataSize(octets.length),
+                            true);
+            writer.write(ByteBuffer.wrap(octets));
+            added.add(new NewContent(email, writer.finish(), writer.whole()));
+            contents.put(email, new Blob(blob, new DataSize(octets.length)));
+        }
+        store.messages().put(account, added.removeFirst());
+        store.messages().putAll(account, added);
+    }
+
+    private static byte[] octets(EmailId email) {
+        return ("Subject: number " + email.value() + "\r\n\r\n")
+                .getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private int foundByBlobIds(Store store) {
+        return store.blobs().beginnings(contents.values().stream().map(Blob::id).toList()).size();
+    }
+
+    private void assertHasAll(Store store) {
+        var reader = new BlobReader(store.blobs(), account);
+        reader.expect(contents);
+        contents.forEach((email, blob) ->
+                reader.read(
+                        email,
+                        blob,
+                        new Span(0, blob.size().octets()),
+                        (piece, _) -> assertArrayEquals(octets(email), piece.toArray())));
+        MetaPage page =
+                store.messages().get(account, List.copyOf(contents.keySet()), StoredMeta.OVERVIEW);
+        assertEquals(contents.keySet(), page.found().keySet());
+    }
+}

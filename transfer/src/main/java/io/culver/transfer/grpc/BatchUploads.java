@@ -1,0 +1,167 @@
+package io.culver.transfer.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.proto.FlagCodec;
+import io.culver.proto.InternalDateCodec;
+import io.culver.proto.OctetsCodec;
+import io.culver.proto.client.ServiceCalls;
+import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.AppendResponse;
+import io.culver.proto.mailbox.v1.ImportRequest;
+import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.grpc.Channel;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Uploads messages by Import, or by Append if the service is of an earlier version. Thread-safe.
+ */
+final class BatchUploads {
+    /** How many octets of messages one request carries. */
+    private static final int PIECE = 256 * 1024;
+
+    private final MessagesGrpc.MessagesBlockingV2Stub stub;
+    private final ByteString accountId;
+    private volatile boolean hasImport = true;
+
+    BatchUploads(Channel channel, ByteString accountId) {
+        this.stub = MessagesGrpc.newBlockingV2Stub(channel).withOnReadyThreshold(PIECE);
+        this.accountId = accountId;
+    }
+
+    /** See {@link AccountMail#append}. */
+    AppendResponse upload(
+            ByteString opId,
+            MailboxName mailbox,
+            List<FoundMessage> batch,
+            boolean isIndexed,
+            Runnable turn) {
+        var first =
+                ImportRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(opId)
+                        .setMailbox(mailbox.value())
+                        .setMessages(batch.size())
+                        .setIndex(isIndexed)
+                        .build();
+        List<ImportRequest.Piece> pieces = pieces(batch);
+        try {
+            if (hasImport) {
+                try {
+                    return send(calls().import_(), asImport(first, pieces), turn);
+                } catch (StatusException e) {
+                    if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                        throw e;
+                    }
+                    hasImport = false;
+                }
+            }
+            return send(calls().append(), asAppend(first, pieces), turn);
+        } catch (StatusException e) {
+            throw ServiceCalls.changeFailed(e);
+        }
+    }
+
+    private MessagesGrpc.MessagesBlockingV2Stub calls() {
+        return stub.withDeadlineAfter(ServiceCalls.UPLOAD);
+    }
+
+    /** They share the octets of the messages. */
+    private static List<ImportRequest.Piece> pieces(List<FoundMessage> batch) {
+        List<ImportRequest.Piece> pieces = new ArrayList<>();
+        for (FoundMessage message : batch) {
+            ByteString octets = OctetsCodec.encode(message.octets());
+            var piece =
+                    ImportRequest.Piece.newBuilder()
+                            .setSize(octets.size())
+                            .setFlags(FlagCodec.encode(message.flags()));
+            message.date().map(InternalDateCodec::encode).ifPresent(piece::setInternalDate);
+            int at = 0;
+            do {
+                int end = Math.min(at + PIECE, octets.size());
+                pieces.add(piece.setOctets(octets.substring(at, end)).build());
+                piece.clear();
+                at = end;
+            } while (at < octets.size());
+        }
+        return pieces;
+    }
+
+    private static List<ImportRequest> asImport(
+            ImportRequest first, List<ImportRequest.Piece> pieces) {
+        List<ImportRequest> requests = new ArrayList<>();
+        ImportRequest.Builder request = first.toBuilder();
+        int octets = 0;
+        for (ImportRequest.Piece piece : pieces) {
+            if (octets > 0 && octets + piece.getSerializedSize() > PIECE) {
+                requests.add(request.build());
+                request.clear();
+                octets = 0;
+            }
+            request.addPieces(piece);
+            octets += piece.getSerializedSize();
+        }
+        requests.add(request.build());
+        return requests;
+    }
+
+    private static List<AppendRequest> asAppend(
+            ImportRequest first, List<ImportRequest.Piece> pieces) {
+        List<AppendRequest> requests = new ArrayList<>();
+        for (ImportRequest.Piece piece : pieces) {
+            if (piece.hasSize()) {
+                var start =
+                        AppendRequest.Start.newBuilder()
+                                .setAccountId(first.getAccountId())
+                                .setOpId(first.getOpId())
+                                .setMailbox(first.getMailbox())
+                                .setFlags(piece.getFlags())
+                                .setOctets(piece.getSize());
+                if (piece.hasInternalDate()) {
+                    start.setInternalDate(piece.getInternalDate());
+                }
+                requests.add(AppendRequest.newBuilder().setStart(start).build());
+            }
+            requests.add(AppendRequest.newBuilder().setOctets(piece.getOctets()).build());
+        }
+        return requests;
+    }
+
+    private static <Q> AppendResponse send(
+            BlockingClientCall<Q, AppendResponse> call, List<Q> requests, Runnable turn)
+            throws StatusException {
+        try {
+            for (Q request : requests) {
+                if (!call.write(request)) {
+                    call.read(); // the service has refused, and this throws the reason
+                }
+            }
+            await(turn, call);
+            call.halfClose();
+            AppendResponse response = call.read();
+            if (response == null) {
+                throw new MailException(
+                        MailError.OUTCOME_UNKNOWN, "the service ended the call without a response");
+            }
+            return response;
+        } catch (InterruptedException e) {
+            throw ServiceCalls.interrupted(call);
+        }
+    }
+
+    private static void await(Runnable turn, BlockingClientCall<?, ?> call) {
+        try {
+            turn.run();
+        } catch (RuntimeException e) {
+            call.cancel("an earlier call failed", e);
+            throw e;
+        }
+    }
+}
