@@ -247,6 +247,9 @@ public final class FrontendLimits {
     public static final DataSize FETCH_CACHE =
             new DataSize(HeapShare.OF_THIS_PROCESS.entries(6, 1));
 
+    /** Uncached messages of a FETCH from which on they are cached only if it is repeated. */
+    public static final int FETCH_CACHE_DOWNLOAD = 100;
+
     /** An item in that cache; larger ones are not cached. */
     public static final int FETCH_CACHE_ITEM = 64 * 1024;
 

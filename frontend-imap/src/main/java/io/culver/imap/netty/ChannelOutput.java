@@ -4,6 +4,7 @@ import io.culver.imap.limits.ClientLimit;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.session.DisconnectedException;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import java.time.Duration;
@@ -31,11 +32,24 @@ final class ChannelOutput {
     }
 
     void write(byte[] octets) {
+        requireRoom();
+        channel.writeAndFlush(Unpooled.wrappedBuffer(octets), channel.voidPromise());
+    }
+
+    /**
+     * Writes a copy of the first octets: in a buffer of the pool, which the socket takes as it is.
+     */
+    void copy(byte[] buffer, int length) {
+        requireRoom();
+        ByteBuf pooled = channel.alloc().ioBuffer(length).writeBytes(buffer, 0, length);
+        channel.writeAndFlush(pooled, channel.voidPromise());
+    }
+
+    private void requireRoom() {
         awaitRoom();
         if (!channel.isActive()) {
             throw new DisconnectedException("client has disconnected");
         }
-        channel.writeAndFlush(Unpooled.wrappedBuffer(octets), channel.voidPromise());
     }
 
     private void awaitRoom() {

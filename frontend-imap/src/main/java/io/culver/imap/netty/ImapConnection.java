@@ -224,12 +224,22 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
 
     @Override
     public void write(byte[] octets) {
+        trustAfterLogin();
+        output.write(octets);
+    }
+
+    @Override
+    public void write(byte[] buffer, int length) {
+        trustAfterLogin();
+        output.copy(buffer, length);
+    }
+
+    private void trustAfterLogin() {
         if (!isTrusted && handler.isLoggedIn()) {
             isTrusted = true;
             // Before the client reads that it is logged in: it may send a large message next.
             channel.eventLoop().execute(this::trust);
         }
-        output.write(octets);
     }
 
     private void trust() {

@@ -1,14 +1,9 @@
 package io.culver.imap.wire;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
+import io.culver.mime.OctetScan;
 
 /** Replaces NUL, which only {@code literal8} may contain, by 0x80. RFC 9051 §4.3.1 */
 final class Nul {
-    private static final VarHandle EIGHT_OCTETS =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
-
     private Nul() {}
 
     /** Returns the octets themselves if they have no NUL, and otherwise a copy. */
@@ -28,22 +23,8 @@ final class Nul {
         }
     }
 
-    /**
-     * Returns {@code end} if there is none. Looks at eight octets at once, as messages are large.
-     */
+    /** Returns {@code end} if there is none. */
     private static int first(byte[] octets, int from, int end) {
-        int at = from;
-        while (at + Long.BYTES <= end && !hasNul((long) EIGHT_OCTETS.get(octets, at))) {
-            at += Long.BYTES;
-        }
-        while (at < end && octets[at] != 0) {
-            at++;
-        }
-        return at;
-    }
-
-    /** Subtracting 1 from each octet sets the highest bit of those that are 0. */
-    private static boolean hasNul(long octets) {
-        return ((octets - 0x0101_0101_0101_0101L) & ~octets & 0x8080_8080_8080_8080L) != 0;
+        return OctetScan.find(octets, from, end, '\0');
     }
 }

@@ -1,5 +1,7 @@
 package io.culver.imap.wire;
 
+import java.util.Arrays;
+
 /** Receives the octets of responses. */
 @FunctionalInterface
 public interface OctetSink {
@@ -8,6 +10,11 @@ public interface OctetSink {
      * Sends the octets, which must not change afterwards. Blocks while the client does not read.
      */
     void write(byte[] octets);
+
+    /** Sends the first octets of a buffer that the caller uses again. */
+    default void write(byte[] buffer, int length) {
+        write(Arrays.copyOf(buffer, length));
+    }
 
     /**
      * Sets the action to run when the client may have disconnected. If the client is indeed gone,

@@ -246,9 +246,10 @@ public final class ResponseWriter implements Terminals {
     /** Writes the buffer to the sink. */
     public void flush() {
         if (used > 0) {
-            byte[] piece = Arrays.copyOf(buffer, used);
+            int length = used;
             used = 0;
-            write(piece);
+            flushed += length;
+            sink.write(buffer, length);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.imap.base.fetch;
 
+import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.AccountId;
@@ -35,6 +36,8 @@ final class CachedAttributes {
     /** The cached text of each attribute of the current message, or {@link #NOT_CACHED}. */
     private final byte[][] current;
 
+    private boolean isFilled = true;
+
     CachedAttributes(
             List<FetchItem.Attribute> attributes,
             AccountId account,
@@ -68,6 +71,17 @@ final class CachedAttributes {
         return true;
     }
 
+    /**
+     * Announces the contents whose metadata is read next. Many are cached only when they are read
+     * for the second time: most downloads are not repeated, and would displace what is.
+     */
+    void expect(List<EmailId> emails) {
+        isFilled =
+                emails.size() < FrontendLimits.FETCH_CACHE_DOWNLOAD
+                        || !isCacheable
+                        || cache.isRepeated(key(emails.getFirst(), "*" + cacheKeys.hashCode()));
+    }
+
     /** Makes this content the current one; returns false if its metadata is needed. */
     boolean load(EmailId email) {
         if (!isCacheable) {
@@ -89,7 +103,7 @@ final class CachedAttributes {
     /** Makes this message, which must have metadata, the current one, and caches its attributes. */
     void cache(FetchItem.Message message) {
         Arrays.fill(current, NOT_CACHED);
-        for (int i = 0; i < current.length; i++) {
+        for (int i = 0; isFilled && i < current.length; i++) {
             String name = cacheKeys.get(i);
             if (!name.isEmpty()) {
                 byte[] text = text(attributes.get(i), message);

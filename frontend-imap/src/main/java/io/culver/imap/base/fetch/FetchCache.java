@@ -53,6 +53,11 @@ final class FetchCache {
         }
     }
 
+    /** Remembers a request, and returns whether it was remembered already. */
+    boolean isRepeated(Key request) {
+        return texts.asMap().putIfAbsent(request, new byte[0]) != null;
+    }
+
     /** Evicts entries above the maximum size now instead of soon. For tests. */
     void cleanUp() {
         texts.cleanUp();

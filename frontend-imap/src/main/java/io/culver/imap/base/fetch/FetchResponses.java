@@ -156,6 +156,7 @@ final class FetchResponses {
         }
         Iterator<MessageRow> next = rows.iterator();
         if (!uncached.isEmpty()) {
+            cached.expect(uncached);
             skipDamaged(() ->
                     mailbox.describe(
                             uncached, needs, (email, meta) -> writeUpTo(email, meta, next)));

@@ -1,6 +1,7 @@
 package io.culver.imap.base.fetch;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -54,6 +55,13 @@ class FetchCacheTest {
         assertNull(cache.find(key(2, "ENVELOPE")));
         assertNotNull(cache.find(key(3, "q".repeat(FrontendLimits.FETCH_CACHE_KEY))));
         assertNull(cache.find(key(3, "q".repeat(FrontendLimits.FETCH_CACHE_KEY + 1))));
+    }
+
+    @Test
+    void knowsARequestFromItsSecondTimeOn() {
+        assertFalse(cache.isRepeated(key(1, "*")));
+        assertTrue(cache.isRepeated(key(1, "*")));
+        assertFalse(cache.isRepeated(key(2, "*")));
     }
 
     private static FetchCache.Key key(long email, String name) {
