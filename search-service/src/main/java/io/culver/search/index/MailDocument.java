@@ -97,8 +97,7 @@ final class MailDocument {
         var pairs = new TermList(budget);
         List<String> folded = texts.stream().map(CaseFolding::fold).toList();
         for (String text : folded) {
-            TextTerms.add(text, terms);
-            PairTerms.add(text, pairs);
+            TextTerms.add(text, terms, pairs);
         }
         document.add(terms.field(IndexFields.BODY_TERMS, TermList.COUNTED));
         document.add(pairs.field(IndexFields.BODY_PAIRS, TermList.PRESENT));

@@ -40,29 +40,36 @@ public final class PairTerms {
      */
     private static final int SHORT_WORD = 4;
 
-    private PairTerms() {}
+    private final String folded;
+    private final TermList terms;
+    private final StringBuilder term = new StringBuilder();
 
-    /** Adds the terms of all pairs of a case-folded text, each as often as it occurs. */
-    static void add(String folded, TermList terms) {
-        var term = new StringBuilder();
-        int start = -1; // of the token before, if it is a word
-        int end = -1;
-        for (var second = new TokenCursor(folded); !terms.isFull() && second.next(); ) {
-            boolean isWord = second.kind() == Token.Kind.WORD;
-            if (isWord && start >= 0) {
-                term.setLength(0);
-                if (Math.max(end - start, second.end() - second.start()) <= SHORT_WORD) {
-                    term.append(folded, second.start(), second.end()).append("  ");
-                    term.append(folded, start, end);
-                } else {
-                    int hash = hashOfEnd(folded, start, end);
-                    term.append(hashWithBeginning(hash, folded, second.start(), second.end()));
-                }
-                terms.add(term, 0, term.length());
+    /** Of the token before; negative if that is no word. */
+    private int start = -1;
+
+    private int end;
+
+    /** Adds the terms of a case-folded text to this list, as its tokens are passed to it. */
+    PairTerms(String folded, TermList terms) {
+        this.folded = folded;
+        this.terms = terms;
+    }
+
+    void add(TokenCursor second) {
+        boolean isWord = second.kind() == Token.Kind.WORD;
+        if (isWord && start >= 0) {
+            term.setLength(0);
+            if (Math.max(end - start, second.end() - second.start()) <= SHORT_WORD) {
+                term.append(folded, second.start(), second.end()).append("  ");
+                term.append(folded, start, end);
+            } else {
+                int hash = hashOfEnd(folded, start, end);
+                term.append(hashWithBeginning(hash, folded, second.start(), second.end()));
             }
-            start = isWord ? second.start() : -1;
-            end = second.end();
+            terms.add(term, 0, term.length());
         }
+        start = isWord ? second.start() : -1;
+        end = second.end();
     }
 
     /** Whether two adjacent tokens are both words, and thus have white space between them. */

@@ -72,6 +72,23 @@ final class TermList {
         endTerm(UnicodeUtil.UTF16toUTF8(text, from, to - from, octets, start) - start);
     }
 
+    /** As {@link #add(CharSequence, int, int)}, and faster for ASCII, which most terms are. */
+    void add(String text, int from, int to) {
+        makeRoom(to - from);
+        int start = end + LENGTH - from;
+        int all = 0;
+        for (int i = from; i < to; i++) {
+            char c = text.charAt(i);
+            all |= c;
+            octets[start + i] = (byte) c;
+        }
+        if (all < 0x80) {
+            endTerm(to - from);
+        } else {
+            add((CharSequence) text, from, to);
+        }
+    }
+
     void add(BytesRef term) {
         makeRoom(term.length);
         System.arraycopy(term.bytes, term.offset, octets, end + LENGTH, term.length);

@@ -25,14 +25,18 @@ public final class TextTerms {
         void accept(String text, int start, int end);
     }
 
-    /** Adds the terms of a case-folded text, each as often as it occurs. */
-    static void add(String folded, TermList list) {
+    /**
+     * Adds the terms of a case-folded text and its {@link PairTerms}, each as often as it occurs.
+     */
+    static void add(String folded, TermList list, TermList pairList) {
         Ranges terms = list::add;
+        var pairs = new PairTerms(folded, pairList);
         for (var token = new TokenCursor(folded); !list.isFull() && token.next(); ) {
             switch (token.kind()) {
                 case WORD -> eachPiece(folded, token.start(), token.end(), terms);
                 case OTHER -> eachBigram(folded, token.start(), token.end(), terms);
             }
+            pairs.add(token);
         }
     }
 

@@ -20,6 +20,10 @@ final class TokenCursor {
             start++;
         }
         end = start;
+        while (end < text.length() && text.charAt(end) >= 'a' && text.charAt(end) <= 'z') {
+            end++; // most words have only these letters
+            kind = Kind.WORD;
+        }
         while (end < text.length()) {
             int c = text.codePointAt(end);
             Kind next = kind(c);

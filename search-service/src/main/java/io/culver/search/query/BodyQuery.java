@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.Terms;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
@@ -26,8 +28,11 @@ import org.apache.lucene.util.BytesRef;
  * example.
  */
 final class BodyQuery extends Query {
-    /** Reading this many bodies takes about as long as reading the whole dictionary. */
-    private static final int FEW = 2_000;
+    /** Reading this many terms of the dictionary takes about as long as reading one body. */
+    private static final int TERMS_PER_BODY = 1_000;
+
+    /** So few candidates are read in a millisecond, however small the dictionary is. */
+    private static final int FEW = 20;
 
     private static final String ANY = "";
 
@@ -181,22 +186,31 @@ final class BodyQuery extends Query {
 
     /** Whether reading the whole dictionary would cost more than reading the candidates' text. */
     private boolean hasFewCandidates(IndexReader reader) throws IOException {
+        int few = Math.clamp(dictionarySize(reader) / TERMS_PER_BODY, FEW, Integer.MAX_VALUE / 2);
         for (Term term : terms) {
-            if (reader.docFreq(term) <= FEW) {
+            if (reader.docFreq(term) <= few) {
                 return true;
             }
         }
         for (TermScan prefix : prefixes) {
-            if (prefix.hasAtMost(FEW, reader)) {
+            if (prefix.hasAtMost(few, reader)) {
                 return true;
             }
         }
         for (WordPair pair : pairs) {
-            if (pair.hasAtMost(FEW, reader, timeout)) {
+            if (pair.hasAtMost(few, reader, timeout)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static long dictionarySize(IndexReader reader) throws IOException {
+        long size = 0;
+        for (LeafReaderContext segment : reader.leaves()) {
+            size += Terms.getTerms(segment.reader(), IndexFields.BODY_TERMS).size();
+        }
+        return size;
     }
 
     @Override
