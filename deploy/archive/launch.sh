@@ -11,25 +11,45 @@ always="--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
     -XX:+UseCompactObjectHeaders"
 
 # Short commands are faster without the optimizing compiler, without what only profilers read, and without a native
-# library for the network and generated classes for reflection, which both pay off only after many calls.
+# library for the network and generated classes for reflection, which both pay off only after many calls. They end
+# before the methods that a training run found hot are needed.
 short="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dio.netty.transport.noNative=true \
-    -Djdk.reflect.useNativeAccessorOnly=true"
+    -Djdk.reflect.useNativeAccessorOnly=true -XX:+UnlockDiagnosticVMOptions -XX:-AOTReplayTraining"
 
-# A server with all roles shares its machine: it collects garbage before it takes more memory, and gives back what it has
-# not used for half a minute. Nodes with one role have machines of their own.
+# A server with all roles and the embedded store shares its machine: it collects garbage before it takes more memory, and
+# gives back what it has not used for half a minute. Nodes of a cluster have machines of their own, and on Cassandra such
+# a small heap would cost a fifth of the processor's time.
 thrifty="-XX:InitialRAMPercentage=0.4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:GCTimeRatio=1 \
     -XX:G1PeriodicGCInterval=30000"
 
-# has_one_role ARGUMENTS: whether an option, the environment or the configuration file gives the server a single role.
-has_one_role() {
+# Its compiler also shares few cores with its users. It takes half the time with less inlining.
+soon="-XX:FreqInlineSize=100 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=800"
+
+# memory_options: prints those that depend on the system or the user's own. The C library returns what is free; the heap
+# keeps enough for a download, in pages that take few faults.
+memory_options() {
+    [ ! -d /proc/self ] || printf '%s ' -XX:TrimNativeHeapInterval=10000
+    case "${CULVER_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}" in
+        *-Xm* | *Heap*Size*) ;;
+        *) printf '%s ' -Xms96m ;;
+    esac
+    case "$(cat /sys/kernel/mm/transparent_hugepage/enabled 2>/dev/null)" in
+        *'[madvise]'*) printf '%s ' -XX:+UseTransparentHugePages ;;
+    esac
+}
+
+# is_node ARGUMENTS: whether an option, the environment or the configuration file gives the server a single role or Cassandra.
+is_node() {
+    [ "${CULVER_STORE:-}" != cassandra ] || return 0
     [ "${CULVER_ROLE:-all}" = all ] || return 0
     file=
     before=
     for argument in "$@"; do
         case "$argument" in
-            --role*) return 0 ;;
+            --role* | --store=cassandra) return 0 ;;
             --config=*) file=${argument#--config=} ;;
         esac
+        [ "$before $argument" != '--store cassandra' ] || return 0
         [ "$before" != --config ] || file=$argument
         before=$argument
     done
@@ -37,6 +57,7 @@ has_one_role() {
     while read -r line || [ -n "$line" ]; do
         case "${line%%#*}" in
             *role:*frontend-imap* | *role:*lmtp* | *role:*mailbox* | *role:*search*) return 0 ;;
+            *'store: cassandra'* | *'store: '[\"\']cassandra*) return 0 ;;
         esac
     done <"$file"
     return 1
@@ -108,8 +129,8 @@ launch() {
             fi
             train 0
             kind=-XX:+ExitOnOutOfMemoryError
-            if ! has_one_role "$@"; then
-                kind="$kind $thrifty"
+            if ! is_node "$@"; then
+                kind="$kind $thrifty $soon $(memory_options)"
                 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}" # each arena of the C library keeps some memory
             fi
             ;;

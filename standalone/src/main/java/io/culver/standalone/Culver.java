@@ -4,6 +4,9 @@ import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.DnsCaching;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import org.slf4j.LoggerFactory;
 import org.slf4j.bridge.SLF4JBridgeHandler;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -20,29 +23,46 @@ import picocli.CommandLine.ScopeType;
 public final class Culver {
     private Culver() {}
 
-    public static void main(String[] arguments) {
-        prepare();
-        System.exit(run(arguments));
+    public static void main(String[] arguments) throws InterruptedException, ExecutionException {
+        prepareProperties();
+        // Each takes a tenth of a second: the logs open all jars, picocli reads annotations.
+        var logs = new FutureTask<>(Culver::prepareLogs, true);
+        Thread.ofPlatform().daemon().name("prepare").start(logs);
+        CommandLine culver = commandLine(arguments);
+        logs.get();
+        System.exit(run(culver, arguments));
     }
 
     /** Sets up logs and DNS for this process. */
     static void prepare() {
+        prepareProperties();
+        prepareLogs();
+    }
+
+    private static void prepareProperties() {
         try {
             LogVariables.of(System.getenv()).forEach(System::setProperty);
         } catch (ConfigurationException wrong) {
             System.err.println("culver: " + wrong.getMessage());
             System.exit(CommandLine.ExitCode.USAGE);
         }
+        DnsCaching.shorten();
+    }
+
+    private static void prepareLogs() {
         // gRPC logs by java.util.logging, in a format of its own.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
-        DnsCaching.shorten();
+        var _ = LoggerFactory.getILoggerFactory();
     }
 
     /** Runs one command, and returns its exit code. */
     public static int run(String... arguments) {
-        return commandLine(arguments)
-                .setCaseInsensitiveEnumValuesAllowed(true)
+        return run(commandLine(arguments), arguments);
+    }
+
+    private static int run(CommandLine culver, String[] arguments) {
+        return culver.setCaseInsensitiveEnumValuesAllowed(true)
                 .setExecutionExceptionHandler((failure, command, result) -> {
                     command.getErr().println("culver: " + ErrorText.of(failure));
                     return CommandLine.ExitCode.SOFTWARE;

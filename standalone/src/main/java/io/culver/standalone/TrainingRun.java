@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.io.file.PathUtils;
-import org.eclipse.angus.mail.iap.ProtocolException;
 
 /**
  * Starts a server and uses it as clients do, while the JVM records the classes and methods that it
@@ -39,7 +38,7 @@ public final class TrainingRun {
      * @param arguments the seconds of load from clients, then the command line that starts {@link
      *     TrainingCommands}, which makes a separate record
      */
-    public static void main(String[] arguments) throws IOException, ProtocolException {
+    public static void main(String[] arguments) throws IOException {
         Duration load = Duration.ofSeconds(Integer.parseInt(arguments[0]));
         List<String> commands = List.of(arguments).subList(1, arguments.length);
         Culver.prepare();
@@ -70,8 +69,8 @@ public final class TrainingRun {
                     (account, imap, administration) -> {
                         runCommands(commands, data, account);
                         fillAsDemo(administration);
-                        if (load.isPositive()) {
-                            TrainingLoad.run(imap, administration, load);
+                        try (var remote = AdministrationClient.open(data)) {
+                            TrainingLoad.run(imap, remote, load);
                         }
                     });
         } finally {

@@ -68,10 +68,12 @@ class LauncherIT {
         assertEquals("in use", Files.readString(mapped));
     }
 
-    /** Only a server with all roles saves memory at the expense of speed. */
+    /** Only a server with all roles and the embedded store saves memory at the expense of speed. */
     @ParameterizedTest
     @CsvSource({
         "culver: {role: mailbox}, 0",
+        "culver: {store: cassandra}, 0",
+        "'culver: {store: embedded, cassandra: {keyspace: mail}}', 1",
         "'culver:\n  role: \"search\"', 0",
         "'culver:\n  role: all # or mailbox', 1",
         "'culver:\n  # role: mailbox\n', 1",
@@ -79,7 +81,7 @@ class LauncherIT {
     void findsTheRoleInTheConfiguration(String config, int expected)
             throws IOException, InterruptedException {
         Path file = Files.writeString(data.resolve("culver.yml"), config);
-        String script = ". ../deploy/archive/launch.sh; has_one_role serve --config \"$0\"";
+        String script = ". ../deploy/archive/launch.sh; is_node serve --config \"$0\"";
         var shell = new ProcessBuilder("sh", "-euc", script, file.toString()).inheritIO();
         assertEquals(expected, shell.start().waitFor());
     }

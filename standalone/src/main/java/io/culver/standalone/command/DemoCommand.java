@@ -67,6 +67,7 @@ public final class DemoCommand implements Callable<Integer> {
             String domain = String.valueOf(keys.get(DOMAIN));
             String address = login.contains("@") || domain.isEmpty() ? login : login + "@" + domain;
             new DemoWelcome(login, password, address).print(server, out);
+            server.warmUpInBackground();
         }
         return foreground.run();
     }

@@ -91,6 +91,7 @@ public final class ServeCommand implements Callable<Integer> {
         foreground.printAddresses(server);
         server.logStart();
         server.awaitMailboxNode();
+        server.warmUpInBackground();
         return foreground.run();
     }
 

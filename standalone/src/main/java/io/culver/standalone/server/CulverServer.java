@@ -111,6 +111,15 @@ public final class CulverServer implements AutoCloseable {
         line.log("Culver has started");
     }
 
+    /** Starts the warm-up of a process with all roles; others have had theirs. Returns at once. */
+    public void warmUpInBackground() {
+        if (process.role() == Role.ALL
+                && settings.server().warmUp()
+                && BackgroundWarmUp.isUseful()) {
+            closers.add(BackgroundWarmUp.beside(process)).start();
+        }
+    }
+
     /** A front end waits until it reaches a mailbox node; other roles return at once. */
     public void awaitMailboxNode() throws InterruptedException {
         if (missingNodes.isPresent()) {

@@ -1,40 +1,44 @@
 package io.culver.standalone.server;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.util.Properties;
-import org.eclipse.angus.mail.iap.Literal;
-import org.eclipse.angus.mail.iap.ProtocolException;
-import org.eclipse.angus.mail.imap.protocol.IMAPProtocol;
-import org.eclipse.angus.mail.util.MailLogger;
+import java.net.Socket;
+import java.time.Duration;
 
-/** A client's session with a server of this process, for warm-ups and training runs. */
+/**
+ * A client's session with a server of this process, for warm-ups and training runs. It reads only
+ * the last line of a response: a real client would take as much time as the server, and the
+ * compiler's, too.
+ */
 public final class ImapSession implements AutoCloseable {
-    private final IMAPProtocol imap;
+    /** Is in no generated mail. */
+    private static final String TAG = "warm.up ";
 
-    private ImapSession(IMAPProtocol imap) {
-        this.imap = imap;
+    /** Enough for the capabilities in the response to LOGIN. */
+    private static final int LAST_LINE_MAX = 2_048;
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private final Socket socket;
+    private final byte[] buffer = new byte[1 << 16];
+
+    private ImapSession(Socket socket) {
+        this.socket = socket;
     }
 
     /** Connects without TLS. */
     public static ImapSession logIn(InetSocketAddress server, String account, String password)
-            throws IOException, ProtocolException {
-        var noDebugging = new MailLogger(ImapSession.class, "imap", false, System.err);
-        var properties = new Properties();
-        properties.put("mail.imap.socketFactory", new PromptSockets());
-        var imap =
-                new IMAPProtocol(
-                        "imap",
-                        server.getHostString(),
-                        server.getPort(),
-                        properties,
-                        false,
-                        noDebugging);
-        var session = new ImapSession(imap);
+            throws IOException {
+        var session = new ImapSession(new Socket(server.getAddress(), server.getPort()));
         try {
-            imap.login(account, password);
-        } catch (ProtocolException refused) {
+            session.socket.setTcpNoDelay(true);
+            session.socket.setSoTimeout((int) PATIENCE.toMillis());
+            session.send(TAG + "LOGIN " + account + " " + password + "\r\n", "LOGIN");
+        } catch (IOException refused) {
             session.close();
             throw refused;
         }
@@ -42,31 +46,53 @@ public final class ImapSession implements AutoCloseable {
     }
 
     /** Sends a command and receives its responses. Fails if the server refuses it. */
-    public void command(String command) throws ProtocolException {
-        imap.simpleCommand(command, null);
+    public void command(String command) throws IOException {
+        send(TAG + command + "\r\n", command);
     }
 
     /** Adds a message to a mailbox. */
-    public void append(String mailbox, byte[] message) throws ProtocolException {
-        imap.append(mailbox, null, null, literal(message));
+    public void append(String mailbox, byte[] message) throws IOException {
+        write(TAG + "APPEND " + mailbox + " {" + message.length + "}\r\n");
+        require(awaitLine("+ "), "+ ", "APPEND");
+        send(new String(message, ISO_8859_1) + "\r\n", "APPEND");
     }
 
-    private static Literal literal(byte[] octets) {
-        return new Literal() {
-            @Override
-            public int size() {
-                return octets.length;
-            }
+    private void send(String text, String command) throws IOException {
+        write(text);
+        require(awaitLine(TAG), TAG + "OK", command);
+    }
 
-            @Override
-            public void writeTo(OutputStream out) throws IOException {
-                out.write(octets);
+    private void write(String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(ISO_8859_1));
+    }
+
+    private static void require(String line, String beginning, String command) throws IOException {
+        if (!line.startsWith(beginning)) {
+            throw new IOException(command + " was refused: " + line.strip());
+        }
+    }
+
+    /** Reads until what has arrived ends with a line that is tagged, or begins like this. */
+    private String awaitLine(String beginning) throws IOException {
+        InputStream in = socket.getInputStream();
+        String end = "";
+        while (true) {
+            int read = in.read(buffer);
+            if (read < 0) {
+                throw new EOFException("the server closed the connection");
             }
-        };
+            int kept = Math.min(read, LAST_LINE_MAX);
+            end += new String(buffer, read - kept, kept, ISO_8859_1);
+            end = end.substring(Math.max(0, end.length() - LAST_LINE_MAX));
+            String line = end.substring(end.lastIndexOf('\n', end.length() - 2) + 1);
+            if (line.endsWith("\n") && (line.startsWith(TAG) || line.startsWith(beginning))) {
+                return line;
+            }
+        }
     }
 
     @Override
-    public void close() throws ProtocolException {
-        imap.logout();
+    public void close() throws IOException {
+        socket.close();
     }
 }

@@ -84,7 +84,7 @@ final class ProcessParts {
 
     /**
      * Runs before the node accepts calls; other nodes of its role serve in the meantime. A process
-     * with all roles skips this: it is alone, so its users would only wait longer.
+     * with all roles is alone, and has a {@link BackgroundWarmUp} instead.
      */
     void warmUp() {
         if (settings.server().warmUp() && role() != Role.ALL) {

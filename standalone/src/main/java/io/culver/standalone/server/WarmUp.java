@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import org.apache.commons.io.file.PathUtils;
-import org.eclipse.angus.mail.iap.ProtocolException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,7 +60,7 @@ public final class WarmUp {
             } finally {
                 PathUtils.deleteDirectory(data);
             }
-        } catch (IOException | ProtocolException | RuntimeException failure) {
+        } catch (IOException | RuntimeException failure) {
             log.atWarn().setCause(failure).log("Warm-up failed; the first requests will be slow");
         }
     }
@@ -74,7 +73,7 @@ public final class WarmUp {
     }
 
     /** As {@link #serve(Path, Map, Use)}, for a server that only IMAP clients use. */
-    static void serve(Path data, Map<String, Object> others) throws IOException, ProtocolException {
+    static void serve(Path data, Map<String, Object> others) throws IOException {
         serve(data, others, (_, _, _) -> {});
     }
 
@@ -83,15 +82,12 @@ public final class WarmUp {
      *
      * @param last runs before the server stops
      */
-    public static void serve(Path data, Map<String, Object> others, Use last)
-            throws IOException, ProtocolException {
-        Map<String, Object> keys = keys(data);
-        keys.putAll(others);
+    public static void serve(Path data, Map<String, Object> others, Use last) throws IOException {
         String password = UUID.randomUUID().toString();
-        try (CulverServer server = CulverServer.start(Settings.of(keys));
+        try (CulverServer server = start(data, others);
                 AdministrationClient administration = server.administration().orElseThrow()) {
             administration.addAccount(new LoginName(ACCOUNT), Secret.of(password));
-            InetSocketAddress address = server.frontend().orElseThrow().address().orElseThrow();
+            InetSocketAddress address = address(server);
             var mail = new MailGenerator(new SplittableRandom(ROUNDS));
             for (int i = 0; i < ROUNDS; i++) {
                 use(address, password, mail);
@@ -100,8 +96,19 @@ public final class WarmUp {
         }
     }
 
+    /** Starts a server with these configuration keys besides those of a warm-up. */
+    static CulverServer start(Path data, Map<String, Object> others) throws IOException {
+        Map<String, Object> keys = keys(data);
+        keys.putAll(others);
+        return CulverServer.start(Settings.of(keys));
+    }
+
+    static InetSocketAddress address(CulverServer server) {
+        return server.frontend().orElseThrow().address().orElseThrow();
+    }
+
     private static void use(InetSocketAddress server, String password, MailGenerator mail)
-            throws IOException, ProtocolException {
+            throws IOException {
         try (var session = ImapSession.logIn(server, ACCOUNT, password)) {
             session.command("CREATE a");
             for (int i = 0; i < MESSAGES; i++) {

@@ -1,0 +1,51 @@
+package io.culver.standalone.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BackgroundWarmUpTest {
+    @TempDir private Path data;
+
+    @Test
+    void leavesNoFilesAlsoOfAProcessThatWasKilled() throws IOException {
+        Path directory = data.resolve(BackgroundWarmUp.DIRECTORY);
+        Files.writeString(
+                Files.createDirectories(directory.resolve("store")).resolve("FORMAT"), "torn");
+
+        try (var warmUp = new BackgroundWarmUp(data, "embedded", () -> 0)) {
+            assertEquals(2, warmUp.exercise(2));
+        }
+
+        assertFalse(Files.exists(directory));
+    }
+
+    @Test
+    void doesNothingWhileTheServerHasWork() throws InterruptedException {
+        var calls = new AtomicLong();
+        var checks = new CountDownLatch(3);
+        var hasBegun = new AtomicBoolean();
+        try (var warmUp =
+                new BackgroundWarmUp(
+                        data,
+                        "embedded",
+                        () -> {
+                            hasBegun.compareAndSet(
+                                    false, Files.exists(data.resolve(BackgroundWarmUp.DIRECTORY)));
+                            checks.countDown();
+                            return calls.incrementAndGet();
+                        })) {
+            warmUp.start();
+            checks.await();
+        }
+        assertFalse(hasBegun.get());
+    }
+}
