@@ -56,6 +56,9 @@ public final class Benchmark {
     }
 
     private Measurements measurements(BenchmarkServers servers) throws IOException {
+        if (options.isWaits()) {
+            return new WaitsRun(servers, options);
+        }
         return options.isGrowth()
                 ? new GrowthRun(servers, options, Files.createDirectories(KeptResults.folder(home)))
                 : new BenchmarkRun(servers, options);

@@ -13,17 +13,21 @@ import java.util.Optional;
  *
  * @param isQuick fewer messages and repetitions, and only measures that compare servers
  * @param isGrowth measures how the cost of commands grows with the mailbox
+ * @param isWaits measures what people wait for
+ * @param checkout has an earlier version to compare these with
  * @param messages the number of messages in INBOX; the largest one if the growth is measured
  * @param isOnCassandra whether Culver uses Cassandra instead of the embedded store
  * @param peers the servers to compare with, none if the growth is measured; those that are not
  *     installed are left out
  * @param mbox mail to use instead of generated mail
  * @param only a part of the names of the measures to run; empty to run all
- * @param given the options as they were typed, but without the mbox file's directory
+ * @param given the options as they were typed, but without the directories of paths
  */
 record BenchmarkOptions(
         boolean isQuick,
         boolean isGrowth,
+        boolean isWaits,
+        Optional<Path> checkout,
         int messages,
         boolean isOnCassandra,
         List<Peer> peers,
@@ -31,9 +35,11 @@ record BenchmarkOptions(
         Optional<String> only,
         List<String> given) {
     static final String USAGE =
-            "perf/run [--quick] [--growth] [--messages N] [--mail MBOX]"
+            "perf/run [--quick] [--growth] [--waits [--checkout DIR]] [--messages N]"
+                    + " [--mail MBOX]"
                     + " [--store embedded|cassandra]"
-                    + " [--peers none|dovecot,dovecot-fts,cyrus,james,embedded] [--only MEASURE]";
+                    + " [--peers none|dovecot,dovecot-fts,dovecot-preparing,cyrus,james,embedded]"
+                    + " [--only MEASURE]";
 
     private static final int MESSAGES_QUICK = 10_000;
     private static final int MESSAGES_FULL = 100_000;
@@ -49,6 +55,8 @@ record BenchmarkOptions(
     static BenchmarkOptions parse(List<String> arguments) {
         boolean isQuick = false;
         boolean isGrowth = false;
+        boolean isWaits = false;
+        Optional<Path> checkout = Optional.empty();
         int messages = 0;
         boolean isOnCassandra = false;
         List<Peer> peers = List.of(Peer.DOVECOT, Peer.CYRUS);
@@ -60,6 +68,8 @@ record BenchmarkOptions(
             switch (option) {
                 case "--quick" -> isQuick = true;
                 case "--growth" -> isGrowth = true;
+                case "--waits" -> isWaits = true;
+                case "--checkout" -> checkout = Optional.of(file(value(option, rest)));
                 case "--messages" -> messages = number(option, value(option, rest));
                 case "--mail" -> mbox = Optional.of(file(value(option, rest)));
                 case "--store" -> isOnCassandra = isCassandra(value(option, rest));
@@ -72,16 +82,36 @@ record BenchmarkOptions(
             messages =
                     isGrowth
                             ? isQuick ? MESSAGES_FULL : MESSAGES_GROWTH
-                            : isQuick ? MESSAGES_QUICK : MESSAGES_FULL;
+                            : isQuick || isWaits ? MESSAGES_QUICK : MESSAGES_FULL;
         }
         if (isGrowth) {
             peers = List.of();
         }
-        List<String> given = new ArrayList<>(arguments);
-        mbox.map(Path::getFileName)
-                .ifPresent(name -> given.set(given.lastIndexOf("--mail") + 1, name.toString()));
+        if (checkout.isPresent() && !isWaits) {
+            throw new IllegalArgumentException("--checkout needs --waits");
+        }
         return new BenchmarkOptions(
-                isQuick, isGrowth, messages, isOnCassandra, peers, mbox, only, given);
+                isQuick,
+                isGrowth,
+                isWaits,
+                checkout,
+                messages,
+                isOnCassandra,
+                peers,
+                mbox,
+                only,
+                shown(arguments));
+    }
+
+    private static List<String> shown(List<String> arguments) {
+        List<String> shown = new ArrayList<>(arguments);
+        for (String option : List.of("--mail", "--checkout")) {
+            int at = shown.lastIndexOf(option) + 1;
+            if (at > 0) {
+                shown.set(at, String.valueOf(Path.of(shown.get(at)).getFileName()));
+            }
+        }
+        return shown;
     }
 
     /** The command line that repeats this run. */

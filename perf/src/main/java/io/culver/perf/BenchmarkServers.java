@@ -69,6 +69,28 @@ final class BenchmarkServers implements AutoCloseable {
         return culver(name, store(name), javaOptions);
     }
 
+    /** A peer in a directory of its own; empty if it is not installed. */
+    Optional<MailServer> peer(Peer peer) throws IOException {
+        return peer.isInstalled()
+                ? Optional.of(
+                        peer.in(
+                                home,
+                                Files.createTempDirectory(directory, peer + "-"),
+                                certificate))
+                : Optional.empty();
+    }
+
+    /**
+     * Culver of any version in a directory of its own.
+     *
+     * @param checkout empty for this version
+     */
+    CulverProcess culver(String name, Optional<Path> checkout, StoreSetting store)
+            throws IOException {
+        Path own = Files.createTempDirectory(directory, "culver-");
+        return new CulverProcess(name, checkout.orElse(home), own, store, "", certificate);
+    }
+
     /** Culver with an empty embedded store. */
     CulverProcess demo() throws IOException {
         Path fresh = Files.createTempDirectory(directory, "demo-");

@@ -11,8 +11,10 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -26,6 +28,7 @@ public final class DeliveryRate implements Measure {
 
     private final Load load;
     private final List<byte[]> messages;
+    private final Set<String> withAccounts = new HashSet<>();
     private final AtomicInteger sent = new AtomicInteger();
     private final Quantity rate =
             Quantity.of("LMTP with " + CLIENTS + " clients", Unit.MESSAGES_PER_SECOND);
@@ -48,7 +51,10 @@ public final class DeliveryRate implements Measure {
         if (address.isEmpty()) {
             return;
         }
-        server.addAccounts(IntStream.range(0, ACCOUNTS).mapToObj(DeliveryRate::recipient).toList());
+        if (withAccounts.add(server.name())) {
+            server.addAccounts(
+                    IntStream.range(0, ACCOUNTS).mapToObj(DeliveryRate::recipient).toList());
+        }
         Load.Outcome outcome = load.run(_ -> new Sender(address.get()));
         report.add(server.name(), rate, Samples.of(outcome.perSecond()));
         report.add(server.name(), latency, Samples.of(outcome.all()));

@@ -38,8 +38,8 @@ final class Timing {
         return repeat(repetitions, Duration.ZERO, client, command);
     }
 
-    private static Samples repeat(
-            int repetitions, Duration least, ImapClient client, String command) {
+    /** Repeats a command this often, and for at least this time. */
+    static Samples repeat(int repetitions, Duration least, ImapClient client, String command) {
         List<Double> millis = new ArrayList<>();
         long begin = System.nanoTime();
         long time;

@@ -32,6 +32,8 @@ public final class FigureFormat {
             case Target.AtMost(double bound) -> "≤ " + number(bound) + " " + unit.symbol();
             case Target.AtLeast(double bound) -> "≥ " + number(bound) + " " + unit.symbol();
             case Target.TimesBest(double factor) -> "≥ " + number(factor) + "× the best peer";
+            case Target.Beside(String server, double factor) ->
+                    "≥ " + number(factor) + "× " + server;
         };
     }
 

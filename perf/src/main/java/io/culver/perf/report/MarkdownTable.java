@@ -62,7 +62,13 @@ public final class MarkdownTable {
     private String verdicts(Quantity quantity, Samples samples, Report report) {
         OptionalDouble timesBest = report.timesBest(quantity, ours);
         return quantity.targets().stream()
-                .map(target -> target.isReached(samples.median(), timesBest))
+                .map(target ->
+                        target.isReached(
+                                samples.median(),
+                                timesBest,
+                                peer ->
+                                        report.timesBetter(quantity, ours, peer)
+                                                .map(Samples::median)))
                 .map(verdict -> verdict.map(reached -> reached ? "yes" : "**no**").orElse("–"))
                 .collect(Collectors.joining(", "));
     }

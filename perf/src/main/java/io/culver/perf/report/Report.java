@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,6 +23,7 @@ public final class Report {
     private final List<String> remarks = new ArrayList<>();
     private final UnaryOperator<Quantity> targets;
     private int round;
+    private String suffix = "";
 
     public Report() {
         this(UnaryOperator.identity());
@@ -39,13 +41,24 @@ public final class Report {
         return new Report(quantity -> quantity.withTimesBest(factor));
     }
 
+    /** A report of figures whose targets are those for their names; none for other names. */
+    public static Report withTargets(Function<String, List<Target>> targets) {
+        return new Report(it -> new Quantity(it.name(), it.unit(), targets.apply(it.name())));
+    }
+
+    /** Appends this text to the names of the figures that are added from now on. */
+    public void appendToNames(String text) {
+        suffix = text;
+    }
+
     /** Begins another round: figures that are added from here on are compared with each other. */
     public void beginRound() {
         round++;
     }
 
     /** Adds a figure and prints it as progress. */
-    public void add(String server, Quantity quantity, Samples samples) {
+    public void add(String server, Quantity measured, Samples samples) {
+        var quantity = new Quantity(measured.name() + suffix, measured.unit(), measured.targets());
         figures.computeIfAbsent(targets.apply(quantity), _ -> new LinkedHashMap<>())
                 .computeIfAbsent(server, _ -> new TreeMap<>())
                 .merge(round, samples, Samples::and);

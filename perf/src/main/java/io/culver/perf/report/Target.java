@@ -2,6 +2,7 @@ package io.culver.perf.report;
 
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Function;
 
 /** A target of a quantity. */
 public sealed interface Target {
@@ -16,6 +17,9 @@ public sealed interface Target {
      */
     record TimesBest(double factor) implements Target {}
 
+    /** A multiple of the speed of the server with this name. */
+    record Beside(String server, double factor) implements Target {}
+
     static Target atMost(double bound) {
         return new AtMost(bound);
     }
@@ -28,15 +32,25 @@ public sealed interface Target {
         return new TimesBest(factor);
     }
 
+    static Target beside(String server, double factor) {
+        return new Beside(server, factor);
+    }
+
     /**
      * Whether the target is reached; empty if there is no other server to compare with.
      *
      * @param timesBest how many times better the value is than that of the best other server
+     * @param timesBetter the same for a server with a name
      */
-    default Optional<Boolean> isReached(double value, OptionalDouble timesBest) {
+    default Optional<Boolean> isReached(
+            double value,
+            OptionalDouble timesBest,
+            Function<String, Optional<Double>> timesBetter) {
         return switch (this) {
             case AtMost(double bound) -> Optional.of(value <= bound);
             case AtLeast(double bound) -> Optional.of(value >= bound);
+            case Beside(String server, double factor) ->
+                    timesBetter.apply(server).map(it -> it >= factor);
             case TimesBest(double factor) ->
                     timesBest.isPresent()
                             ? Optional.of(timesBest.getAsDouble() >= factor)

@@ -149,6 +149,20 @@ public final class CulverProcess implements MailServer {
         return Duration.ofNanos(System.nanoTime() - begin);
     }
 
+    /** Runs {@code ./culver search rebuild}, which ends when all mail is indexed. */
+    public void rebuildIndex() throws IOException, InterruptedException {
+        LocalCommands.run(
+                List.of(
+                        program(),
+                        "search",
+                        "rebuild",
+                        "--data",
+                        data().toString(),
+                        TestAccount.NAME),
+                directory.resolve("rebuild.log"),
+                IMPORT);
+    }
+
     /** Runs a full garbage collection, so that the log shows how much of the heap is in use. */
     public void collectGarbage() throws IOException, InterruptedException {
         var _ = JvmCommands.run("GC.run", running(), directory.resolve("jcmd.log"));

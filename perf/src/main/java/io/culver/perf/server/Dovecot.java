@@ -29,7 +29,7 @@ public final class Dovecot implements MailServer {
 
     private final Path directory;
     private final Certificate certificate;
-    private final boolean isIndexed;
+    private final Kind kind;
     private final InetSocketAddress plain = FreePort.next();
     private final InetSocketAddress tls = FreePort.next();
     private final InetSocketAddress lmtp = FreePort.next();
@@ -52,16 +52,42 @@ public final class Dovecot implements MailServer {
             }
             """;
 
+    /** What Culver prepares at delivery, and Dovecot by default only when a client asks for it. */
+    private static final String PREPARATION =
+            """
+            mail_always_cache_fields = imap.envelope imap.bodystructure mime.parts body.snippet \
+            date.sent hdr.date hdr.from hdr.to hdr.cc hdr.subject hdr.message-id hdr.references
+            """;
+
+    /** What Dovecot does with new mail. */
+    public enum Kind {
+        PLAIN("Dovecot", ""),
+        INDEXED("Dovecot with Xapian", FULL_TEXT_SEARCH),
+        PREPARING("Dovecot that prepares", PREPARATION);
+
+        private final String shown;
+        private final String settings;
+
+        Kind(String shown, String settings) {
+            this.shown = shown;
+            this.settings = settings;
+        }
+
+        /** The server's name in results. */
+        public String shown() {
+            return shown;
+        }
+    }
+
     private @Nullable ServerProcess process; // null while it is stopped
 
     /**
      * @param directory an empty directory for mail and logs; other users must be able to enter it
-     * @param isIndexed whether it has a full-text index of the Xapian plugin
      */
-    public Dovecot(Path directory, Certificate certificate, boolean isIndexed) throws IOException {
+    public Dovecot(Path directory, Certificate certificate, Kind kind) throws IOException {
         this.directory = directory;
         this.certificate = certificate;
-        this.isIndexed = isIndexed;
+        this.kind = kind;
     }
 
     public static boolean isInstalled() {
@@ -74,7 +100,12 @@ public final class Dovecot implements MailServer {
 
     @Override
     public String name() {
-        return isIndexed ? "Dovecot with Xapian" : "Dovecot";
+        return kind.shown;
+    }
+
+    @Override
+    public boolean hasTextIndex() {
+        return kind == Kind.INDEXED;
     }
 
     @Override
@@ -130,10 +161,7 @@ public final class Dovecot implements MailServer {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(users(), TestAccount.NAME + ":{PLAIN}" + TestAccount.PASSWORD + "\n");
         Files.writeString(
-                configuration(),
-                (isIndexed ? FULL_TEXT_SEARCH : "")
-                        + configurationText()
-                        + deliveryConfiguration());
+                configuration(), kind.settings + configurationText() + deliveryConfiguration());
     }
 
     private String deliveryConfiguration() {
@@ -234,7 +262,7 @@ public final class Dovecot implements MailServer {
     public void importMbox(Path mbox) throws IOException, InterruptedException {
         String source = "mbox:" + importRoot() + ":INBOX=" + mbox + ":INDEX=MEMORY";
         doveadm("import", source, "", "ALL");
-        if (isIndexed) {
+        if (kind == Kind.INDEXED) {
             doveadm("index", "INBOX");
         }
     }

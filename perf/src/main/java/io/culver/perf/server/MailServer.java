@@ -25,6 +25,11 @@ public interface MailServer extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether SEARCH TEXT uses an index. */
+    default boolean hasTextIndex() {
+        return true;
+    }
+
     /** Adds accounts to a server with LMTP. */
     default void addAccounts(List<String> names) throws IOException {
         throw new UnsupportedOperationException(name() + " is measured without LMTP");

@@ -18,7 +18,21 @@ public enum Peer {
         @Override
         public MailServer in(Path home, Path directory, Certificate certificate)
                 throws IOException {
-            return new Dovecot(directory, certificate, false);
+            return new Dovecot(directory, certificate, Dovecot.Kind.PLAIN);
+        }
+    },
+
+    /** Caches envelope, structure, preview and header fields of new mail, as Culver does. */
+    DOVECOT_PREPARING {
+        @Override
+        public boolean isInstalled() {
+            return Dovecot.isInstalled();
+        }
+
+        @Override
+        public MailServer in(Path home, Path directory, Certificate certificate)
+                throws IOException {
+            return new Dovecot(directory, certificate, Dovecot.Kind.PREPARING);
         }
     },
 
@@ -32,7 +46,7 @@ public enum Peer {
         @Override
         public MailServer in(Path home, Path directory, Certificate certificate)
                 throws IOException {
-            return new Dovecot(directory, certificate, true);
+            return new Dovecot(directory, certificate, Dovecot.Kind.INDEXED);
         }
     },
 

@@ -15,6 +15,10 @@ import java.util.List;
 
 /** Appends messages to INBOX without waiting for each response. RFC 7888 */
 final class PipelinedAppends implements MailVisitor {
+    /** Keeps the number of messages, as Cyrus refuses some real ones for their headers. */
+    private static final byte[] REPLACEMENT =
+            "Subject: refused\r\n\r\nA refused message.\r\n".getBytes(StandardCharsets.US_ASCII);
+
     private final ImapClient client;
     private final int atOnce;
     private final List<String> tags = new ArrayList<>();
@@ -54,10 +58,14 @@ final class PipelinedAppends implements MailVisitor {
     }
 
     private void awaitResponses() {
-        for (String tag : tags) {
-            new Response(List.of(), client.readTo(tag, _ -> {})).orThrow();
-        }
+        long refused =
+                tags.stream()
+                        .filter(tag -> !new Response(List.of(), client.readTo(tag, _ -> {})).isOk())
+                        .count();
         tags.clear();
+        for (int i = 0; i < refused; i++) {
+            client.append("INBOX", REPLACEMENT).orThrow();
+        }
     }
 
     @Override
