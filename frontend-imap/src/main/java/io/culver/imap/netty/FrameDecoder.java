@@ -146,7 +146,10 @@ final class FrameDecoder extends ByteToMessageDecoder {
         if (isInputShutdown || event == Resume.READING) {
             channelRead(context, Unpooled.EMPTY_BUFFER);
         }
-        if (isInputShutdown && !isClosed() && !isHeldByFullQueue() && wantsMore()) {
+        // The reader of a message may have made room since it was decoded; then it resumes reading.
+        boolean hasMessageLeft = state instanceof FramingState.Message && actualReadableBytes() > 0;
+        boolean isWaiting = hasMessageLeft || isHeldByFullQueue() || !wantsMore();
+        if (isInputShutdown && !isClosed() && !isWaiting) {
             close(); // what remains is an incomplete command
             context.fireChannelRead(new Input.Disconnected());
         }
