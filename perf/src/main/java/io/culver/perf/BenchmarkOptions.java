@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param isQuick fewer messages and repetitions, and only measures that compare servers
  * @param isGrowth measures how the cost of commands grows with the mailbox
  * @param isWaits measures what people wait for
- * @param checkout has an earlier version to compare these with
+ * @param checkout has an earlier version to compare with
  * @param messages the number of messages in INBOX; the largest one if the growth is measured
  * @param isOnCassandra whether Culver uses Cassandra instead of the embedded store
  * @param peers the servers to compare with, none if the growth is measured; those that are not
@@ -35,7 +35,7 @@ record BenchmarkOptions(
         Optional<String> only,
         List<String> given) {
     static final String USAGE =
-            "perf/run [--quick] [--growth] [--waits [--checkout DIR]] [--messages N]"
+            "perf/run [--quick] [--growth] [--waits] [--checkout DIR] [--messages N]"
                     + " [--mail MBOX]"
                     + " [--store embedded|cassandra]"
                     + " [--peers none|dovecot,dovecot-fts,dovecot-preparing,cyrus,james,embedded]"
@@ -86,9 +86,6 @@ record BenchmarkOptions(
         }
         if (isGrowth) {
             peers = List.of();
-        }
-        if (checkout.isPresent() && !isWaits) {
-            throw new IllegalArgumentException("--checkout needs --waits");
         }
         return new BenchmarkOptions(
                 isQuick,

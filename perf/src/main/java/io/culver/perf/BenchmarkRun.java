@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Runs the requested measures on each server in turn. Those that compare servers are repeated in
@@ -107,11 +106,12 @@ final class BenchmarkRun implements Measurements {
     }
 
     private void startAll() throws IOException, InterruptedException {
-        for (MailServer server :
-                Stream.concat(
-                                Stream.of(creator.culver("culver_perf", "")),
-                                creator.peers().stream())
-                        .toList()) {
+        List<MailServer> all = new ArrayList<>(List.of(creator.culver("culver_perf", "")));
+        if (options.checkout().isPresent()) {
+            all.add(creator.before(options.checkout().get()));
+        }
+        all.addAll(creator.peers());
+        for (MailServer server : all) {
             servers.add(server);
             if (!steps.attempt("start", server.name(), server::start)) {
                 servers.remove(server);

@@ -91,6 +91,11 @@ final class BenchmarkServers implements AutoCloseable {
         return new CulverProcess(name, checkout.orElse(home), own, store, "", certificate);
     }
 
+    /** Another version with an empty store of the requested kind. */
+    CulverProcess before(Path checkout) throws IOException {
+        return culver(WaitsTargets.BEFORE, Optional.of(checkout), store("culver_before"));
+    }
+
     /** Culver with an empty embedded store. */
     CulverProcess demo() throws IOException {
         Path fresh = Files.createTempDirectory(directory, "demo-");

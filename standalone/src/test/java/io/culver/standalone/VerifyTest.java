@@ -2,11 +2,13 @@ package io.culver.standalone;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
+import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,15 +53,19 @@ class VerifyTest {
         }
         try (Store store = EmbeddedStore.open(EmbeddedConfig.in(data.resolve("store")))) {
             EmailId email = new EmailId(1);
-            BlobId blob =
-                    store.messages().get(account, List.of(email)).found().values().stream()
-                            .findFirst()
-                            .orElseThrow()
-                            .decode()
-                            .blob();
-            byte[] chunk = store.blobs().get(blob, 0).toArray();
+            MessageMeta meta =
+                    store.messages()
+                            .get(account, List.of(email))
+                            .found()
+                            .values()
+                            .iterator()
+                            .next()
+                            .decode();
+            Map<BlobId, Octets> found =
+                    store.blobs().beginnings(account, Map.of(email, Blob.of(meta)));
+            byte[] chunk = found.values().iterator().next().toArray();
             chunk[chunk.length - 1] ^= 1;
-            store.blobs().put(blob, 0, Octets.wrap(chunk));
+            store.messages().put(account, email, meta, Octets.wrap(chunk));
         }
         try (CulverServer _ = Commands.serve(data)) {
             verifies(

@@ -29,6 +29,7 @@ public final class OriginHeader {
                             MailboxesGrpc.getSetMetadataMethod(),
                             MailboxesGrpc.getSetAclMethod(),
                             MessagesGrpc.getAppendMethod(),
+                            MessagesGrpc.getImportMethod(),
                             MessagesGrpc.getSettleAppendMethod(),
                             MessagesGrpc.getStoreMethod(),
                             MessagesGrpc.getExpungeMethod(),

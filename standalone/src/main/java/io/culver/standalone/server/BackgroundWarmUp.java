@@ -36,6 +36,10 @@ final class BackgroundWarmUp implements AutoCloseable {
     /** A smaller heap has no room for a second server. */
     private static final long HEAP_MIN = 256L << 20;
 
+    /** With less free room, the real store may need what the second one would take. */
+    private static final long DISK_MIN = 1L << 30;
+
+    private final Path data;
     private final Path directory;
     private final String store;
     private final LongSupplier calls;
@@ -50,6 +54,7 @@ final class BackgroundWarmUp implements AutoCloseable {
      */
     BackgroundWarmUp(Path data, String store, LongSupplier calls) {
         this.store = store;
+        this.data = data;
         this.directory = data.resolve(DIRECTORY);
         this.calls = calls;
     }
@@ -90,7 +95,7 @@ final class BackgroundWarmUp implements AutoCloseable {
     /** Returns the number of rounds that were done. */
     int exercise(int rounds) throws IOException {
         deleteDirectory(); // of a process that was killed
-        if (!awaitTurn()) {
+        if (data.toFile().getUsableSpace() < DISK_MIN || !awaitTurn()) {
             return 0;
         }
         try (CulverServer server = WarmUp.start(directory, Map.of("culver.store", store));
