@@ -22,9 +22,6 @@ short="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dio.netty.tran
 thrifty="-XX:InitialRAMPercentage=0.4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:GCTimeRatio=1 \
     -XX:G1PeriodicGCInterval=30000"
 
-# Its compiler also shares few cores with its users. It takes half the time with less inlining.
-soon="-XX:FreqInlineSize=100 -XX:MaxInlineLevel=5 -XX:InlineSmallCode=800"
-
 # memory_options: prints those that depend on the system or the user's own. The C library returns what is free; the heap
 # keeps enough for a download, in pages that take few faults.
 memory_options() {
@@ -130,7 +127,7 @@ launch() {
             train 0
             kind=-XX:+ExitOnOutOfMemoryError
             if ! is_node "$@"; then
-                kind="$kind $thrifty $soon $(memory_options)"
+                kind="$kind $thrifty $(memory_options)"
                 export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}" # each arena of the C library keeps some memory
             fi
             ;;

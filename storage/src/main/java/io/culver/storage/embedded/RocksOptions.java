@@ -51,7 +51,7 @@ final class RocksOptions implements AutoCloseable {
 
     /**
      * For rows of some KiB that are read in ranges. Such blocks take as little room with LZ4 as
-     * small ones with zstd, and a third of the time to read.
+     * small ones with zstd, and half the time to read.
      */
     private static final long MAIL_BLOCK = 16 << 10;
 
