@@ -49,6 +49,13 @@ final class WaitsRun implements Measurements {
 
     private static final Duration IDLE = Duration.ofMinutes(1);
     private static final int COMMANDS = 9;
+
+    /** Rounds of the measures that take seconds, in which the servers take turns. */
+    private static final int ROUNDS = 3;
+
+    /** Rounds before these, until the JVMs have compiled the work. */
+    private static final int WARM_UP_ROUNDS = 4;
+
     private static final double KIBIBYTES_IN_MEBIBYTE = 1024;
 
     private final BenchmarkServers creator;
@@ -91,6 +98,14 @@ final class WaitsRun implements Measurements {
     private void measureImport() throws IOException, InterruptedException {
         int messages = LARGE * sizes.messages();
         Path mbox = mbox("large", messages);
+        for (int round = 0; round < ROUNDS; round++) {
+            report.beginRound();
+            importIntoNewServers(mbox, messages);
+        }
+    }
+
+    private void importIntoNewServers(Path mbox, int messages)
+            throws IOException, InterruptedException {
         List<MailServer> servers = new ArrayList<>(versions(StoreSetting.Embedded::new));
         if (options.peers().contains(Peer.DOVECOT)) {
             creator.peer(Peer.DOVECOT).ifPresent(servers::add);
@@ -113,11 +128,10 @@ final class WaitsRun implements Measurements {
         for (CulverProcess culver : versions) {
             if (start(culver)) {
                 steps.attempt("import", culver.name(), () -> culver.importMbox(mbox));
-                steps.attempt("indexing", culver.name(), culver::rebuildIndex); // as a warm-up
-                rate("Indexing %,d messages", sizes.messages(), culver, culver::rebuildIndex);
                 steps.attempt("commands", culver.name(), () -> measureCommands(culver));
             }
         }
+        measureIndexing(versions);
         for (MailServer peer : creator.peers()) {
             if (start(peer)) {
                 steps.attempt("import", peer.name(), () -> peer.importMbox(mbox));
@@ -133,6 +147,20 @@ final class WaitsRun implements Measurements {
             steps.attempt("memory", culver.name(), () -> addMemory("a minute later", culver));
         }
         close();
+    }
+
+    private void measureIndexing(List<CulverProcess> versions)
+            throws IOException, InterruptedException {
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+            report.beginRound();
+            for (CulverProcess culver : versions) {
+                if (round < 0) {
+                    steps.attempt("indexing", culver.name(), culver::rebuildIndex);
+                } else {
+                    rate("Indexing %,d messages", sizes.messages(), culver, culver::rebuildIndex);
+                }
+            }
+        }
     }
 
     private void measureCommands(CulverProcess culver) throws IOException, InterruptedException {
@@ -160,7 +188,7 @@ final class WaitsRun implements Measurements {
                 Samples.of(server.residentKibibytes() / KIBIBYTES_IN_MEBIBYTE));
     }
 
-    /** The first import and the first round of the others are a warm-up, also of Cassandra. */
+    /** The first import and the first rounds of the others are a warm-up, also of Cassandra. */
     private void measureCassandra() throws IOException, InterruptedException {
         Path first = mbox("first", sizes.messages());
         Path second = mbox("second", sizes.messages());
@@ -184,13 +212,23 @@ final class WaitsRun implements Measurements {
                         sizes.messages(), culver, () -> culver.importMbox(second));
                 Thread.sleep(SETTLING); // it is indexed meanwhile
             }
-            var deliveries = new DeliveryRate(sizes, arriving);
-            for (MailServer culver : running) {
-                steps.attempt("warm-up", culver.name(), () -> deliveries.run(culver, new Report()));
-            }
-            measure(deliveries, new AppendRate(1, sizes, arriving));
+            measureWarm(new DeliveryRate(sizes, arriving), WARM_UP_ROUNDS);
+            measureWarm(new AppendRate(1, sizes, arriving), 1);
         } finally {
             close();
+        }
+    }
+
+    private void measureWarm(Measure measure, int warmUpRounds)
+            throws IOException, InterruptedException {
+        for (int round = 0; round < warmUpRounds; round++) {
+            for (MailServer culver : running) {
+                steps.attempt("warm-up", culver.name(), () -> measure.run(culver, new Report()));
+            }
+        }
+        for (int round = 0; round < ROUNDS; round++) {
+            report.beginRound();
+            measure(measure);
         }
     }
 
