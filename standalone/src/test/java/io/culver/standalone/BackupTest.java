@@ -46,6 +46,18 @@ class BackupTest {
         }
     }
 
+    @Test
+    void saysWhereTheServiceMayWrite() throws IOException {
+        Path data = folder.resolve("data");
+        try (CulverServer _ = Commands.serve(data)) {
+            Path below = Files.createFile(folder.resolve("file")).resolve("today");
+            Commands.refuses("cannot write " + below, "backup", "--data=" + data, below.toString());
+            Commands.refuses(
+                    "below /var/backups/culver", "backup", "--data=" + data, below.toString());
+            Commands.refuses("this is for Cassandra", "backup", "--on=ssh {}", folder + "/today");
+        }
+    }
+
     private void append(CulverServer server, AtomicInteger acknowledged) {
         try (ImapClient client = Commands.logIn(server, "ada")) {
             while (!isEnough.get()) {

@@ -12,7 +12,7 @@ public interface StoreBackup {
             _ -> {
                 throw new MailException(
                         MailError.CANNOT,
-                        "This command is for the embedded store; Cassandra has nodetool snapshot");
+                        "This service stores mail in Cassandra: give its configuration by --config");
             };
 
     /**

@@ -204,7 +204,7 @@ public final class StormCluster implements AutoCloseable {
         return process;
     }
 
-    private Path config(String role, int number) {
+    Path config(String role, int number) {
         return folder.resolve(role + "-" + number + ".yml");
     }
 

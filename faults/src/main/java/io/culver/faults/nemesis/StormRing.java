@@ -87,9 +87,8 @@ final class StormRing implements AutoCloseable {
             environment.putAll(libcFaults.get(index).environment(address(index)));
         }
         var setting = new NodeSetting(CommitLogSync.BATCH, SETTINGS, environment);
-        return changes
-                ? setting.managed(Stream.concat(CHANGING.stream(), options.stream()).toList())
-                : setting;
+        return setting.managed(
+                changes ? Stream.concat(CHANGING.stream(), options.stream()).toList() : List.of());
     }
 
     private static String address(int index) {

@@ -6,7 +6,9 @@ import io.culver.faults.history.Verb;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -159,6 +161,39 @@ public final class Storm {
             device.session().noop(StormCommand.QUIET);
         });
         device.session().disconnect();
+    }
+
+    /**
+     * Reads all mailboxes by a new session of each user, without the storm's load. For a copy of
+     * the service, such as a restored backup.
+     *
+     * @param number names these sessions, from 1
+     */
+    public static List<Event> readAll(StormSetting setting, int number)
+            throws InterruptedException {
+        Queue<Event> events = new ConcurrentLinkedQueue<>();
+        var clock = new StormClock();
+        for (int i = 0; i < setting.users(); i++) {
+            var user = new UserState(StormSetting.user(i));
+            var reader =
+                    new StormSession(
+                            setting,
+                            user,
+                            KEEPER + number,
+                            ClientCapabilities.CONDSTORE,
+                            clock,
+                            events::add);
+            retry(() -> {
+                reader.logIn();
+                for (String mailbox : user.mailboxes()) {
+                    reader.sync(mailbox);
+                    reader.learn();
+                }
+                reader.list();
+            });
+            reader.disconnect();
+        }
+        return List.copyOf(events);
     }
 
     /** Lists and counts the messages of all mailboxes. */

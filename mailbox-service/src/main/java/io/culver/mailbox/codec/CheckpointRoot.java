@@ -25,8 +25,7 @@ import java.util.Optional;
  * @param usage of each resource; empty if an older version wrote the root
  * @param annotations of the account itself
  * @param deltas to be applied to the bundles in this order
- * @param superseded objects that neither this checkpoint nor the retained past needs: to be deleted
- *     once the next checkpoint is installed
+ * @param superseded objects that a later checkpoint deletes
  * @param historyOctets size of the entries left in the log below the checkpoint
  * @param retained the past that can be restored
  */
@@ -42,7 +41,7 @@ public record CheckpointRoot(
         List<ObjectId> catalogues,
         List<Bundle> bundles,
         List<Delta> deltas,
-        List<ObjectId> superseded,
+        Superseded superseded,
         long historyOctets,
         RetainedPast retained) {
     public CheckpointRoot {
@@ -52,7 +51,6 @@ public record CheckpointRoot(
         catalogues = List.copyOf(catalogues);
         bundles = List.copyOf(bundles);
         deltas = List.copyOf(deltas);
-        superseded = List.copyOf(superseded);
     }
 
     /**

@@ -18,6 +18,7 @@ import io.culver.proto.QuotaCodec;
 import io.culver.proto.storage.v1.CheckpointProto;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,13 @@ public final class RootCodec {
                         .setHistoryOctets(root.historyOctets())
                         .addAllQuota(QuotaCodec.encode(root.quota()))
                         .addAllCatalogues(encode(root.catalogues()))
-                        .addAllSuperseded(encode(root.superseded()));
+                        .addAllSuperseded(encode(root.superseded().all()))
+                        .setNeedsCheckpoint(root.superseded().needsCheckpoint());
+        for (Superseded.Group it : root.superseded().kept(Instant.EPOCH)) {
+            message.addKeptBuilder()
+                    .setCount(it.objects().size())
+                    .setMilliseconds(it.keptUntil().toEpochMilli());
+        }
         root.subscriptions().forEach(it -> message.addSubscriptions(it.value()));
         root.window().toList().forEach(it -> message.addRemembered(AnswerCodec.encode(it)));
         for (CheckpointRoot.Bundle bundle : root.bundles()) {
@@ -159,12 +166,26 @@ public final class RootCodec {
                                         NumberCodec.modSeq(it.getWrittenAt())))
                         .toList(),
                 message.getDeltasList().stream().map(RootCodec::delta).toList(),
-                decode(message.getSupersededList()),
+                superseded(message),
                 message.getHistoryOctets(),
                 new RetainedPast(
                         message.getBasesList().stream().map(RootCodec::base).toList(),
                         message.getArchivesList().stream().map(RootCodec::archive).toList(),
                         NumberCodec.modSeq(message.getSweptSeq())));
+    }
+
+    private static Superseded superseded(CheckpointProto.Root message) {
+        List<ObjectId> rest = decode(message.getSupersededList());
+        List<Superseded.Group> groups = new ArrayList<>();
+        for (CheckpointProto.Root.Kept it : message.getKeptList()) {
+            int count = Math.clamp(it.getCount(), 0, rest.size());
+            groups.add(
+                    new Superseded.Group(
+                            Instant.ofEpochMilli(it.getMilliseconds()), rest.subList(0, count)));
+            rest = rest.subList(count, rest.size());
+        }
+        groups.add(new Superseded.Group(Instant.EPOCH, rest));
+        return new Superseded(groups, message.getNeedsCheckpoint());
     }
 
     private static CheckpointRoot.Delta delta(CheckpointProto.Root.DeltaObjects message) {

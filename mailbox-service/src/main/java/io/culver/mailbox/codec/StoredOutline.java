@@ -61,7 +61,7 @@ public record StoredOutline(Outline outline, Optional<EntryHash> hash, long tail
                 List.of(),
                 List.of(),
                 List.of(),
-                List.of(),
+                Superseded.NONE,
                 0,
                 RetainedPast.NOTHING);
     }

@@ -7,12 +7,12 @@ import io.culver.proto.mailbox.v1.AccountParts;
 import java.util.function.Consumer;
 
 /** Sends the parts of an account in their order: small contents together, others by themselves. */
-final class AccountPartBatches implements Consumer<AccountPart> {
+public final class AccountPartBatches implements Consumer<AccountPart> {
     private final Consumer<AccountParts> out;
     private AccountParts.Builder batch = AccountParts.newBuilder();
     private long octets;
 
-    AccountPartBatches(Consumer<AccountParts> out) {
+    public AccountPartBatches(Consumer<AccountParts> out) {
         this.out = out;
     }
 
@@ -33,7 +33,8 @@ final class AccountPartBatches implements Consumer<AccountPart> {
         octets += size;
     }
 
-    void flush() {
+    /** Sends the contents that wait for others. */
+    public void flush() {
         AccountParts message = batch.build();
         if (!message.equals(AccountParts.getDefaultInstance())) {
             out.accept(message);

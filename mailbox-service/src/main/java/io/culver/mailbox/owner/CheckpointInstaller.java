@@ -85,8 +85,14 @@ final class CheckpointInstaller {
                                 .archive(planned, now.head(), trim.floor())
                         : planned;
         CheckpointWriter writer = new CheckpointWriter(objects, before);
+        var deletions = new ObjectDeletions(environment, before, hasPast, retention.freed());
         InstalledCheckpoint next =
-                writer.write(now.state(), now.head().hash(), trim.keptOctets(), retention);
+                writer.write(
+                        now.state(),
+                        now.head().hash(),
+                        trim.keptOctets(),
+                        retention,
+                        deletions::superseded);
         Checkpoint checkpoint = next.checkpoint().orElseThrow();
         if (!environment.log().install(account, before.checkpoint(), checkpoint, trim.floor())) {
             notInstalled(before, next, objects.written());
@@ -95,10 +101,7 @@ final class CheckpointInstaller {
         installed(next, trim.floor());
         schedule.installed(writer.constantOctets());
         environment.metrics().checkpointed(objects.octets());
-        deleter.delete(before.superseded());
-        if (!hasPast) {
-            deleter.delete(retention.freed()); // there may be no later checkpoint that deletes them
-        }
+        deleter.delete(deletions.afterInstall());
         deleter.deleteOrphans(old, next);
     }
 

@@ -7,6 +7,7 @@ import io.culver.mailbox.codec.SegmentCodec;
 import io.culver.mailbox.codec.SegmentDeltaCodec;
 import io.culver.mailbox.codec.StoredMailbox;
 import io.culver.mailbox.codec.StoredMailbox.Place;
+import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.MailboxState;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Writes the objects of one checkpoint. Reuses bundles and deltas of the last one. */
 final class CheckpointWriter {
@@ -41,12 +43,14 @@ final class CheckpointWriter {
      *
      * @param hash of the last entry that the state contains
      * @param historyOctets size of the entries left in the log below the checkpoint
+     * @param superseding returns all superseded objects, given those that this checkpoint frees
      */
     InstalledCheckpoint write(
             AccountState state,
             Optional<EntryHash> hash,
             long historyOctets,
-            RetentionPlan retention) {
+            RetentionPlan retention,
+            Function<List<ObjectId>, Superseded> superseding) {
         List<MailboxState> mailboxes =
                 state.mailboxes().stream()
                         .sorted(Comparator.comparing(MailboxState::name))
@@ -84,7 +88,7 @@ final class CheckpointWriter {
                         catalogues,
                         bundles,
                         deltas,
-                        replaced.freed(),
+                        superseding.apply(replaced.freed()),
                         historyOctets,
                         replaced.retained());
         ObjectId rootId = objects.write(id -> RootCodec.encode(root, id)).id();

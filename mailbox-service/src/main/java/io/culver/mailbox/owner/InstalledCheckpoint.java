@@ -3,6 +3,7 @@ package io.culver.mailbox.owner;
 import io.culver.mailbox.codec.CheckpointRoot;
 import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.codec.StoredMailbox.Place;
+import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Segment;
@@ -27,7 +28,7 @@ record InstalledCheckpoint(
         List<ObjectId> catalogues,
         List<CheckpointRoot.Bundle> bundles,
         List<CheckpointRoot.Delta> deltas,
-        List<ObjectId> superseded,
+        Superseded superseded,
         long historyOctets,
         RetainedPast retained,
         Optional<Instant> time,
@@ -39,7 +40,7 @@ record InstalledCheckpoint(
                     List.of(),
                     List.of(),
                     List.of(),
-                    List.of(),
+                    Superseded.NONE,
                     0,
                     RetainedPast.NOTHING,
                     Optional.empty(),
@@ -66,7 +67,7 @@ record InstalledCheckpoint(
      */
     Set<ObjectId> named() {
         Set<ObjectId> named = objects();
-        named.addAll(superseded);
+        named.addAll(superseded.all());
         retained.archives().forEach(it -> named.add(it.id()));
         for (RetainedPast.BaseCheckpoint it : retained.bases()) {
             named.add(it.root());

@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.RetainedPast;
+import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
@@ -79,7 +80,14 @@ final class Sweeper {
      * an account that only gets mail may have none for months.
      */
     boolean isDue(Head head, InstalledCheckpoint stored) {
-        return end(head, stored).isAfter(stored.retained().swept()) || hasOldTail(head, stored);
+        return end(head, stored).isAfter(stored.retained().swept())
+                || hasOldTail(head, stored)
+                || hasExpiredObjects(stored.superseded());
+    }
+
+    private boolean hasExpiredObjects(Superseded superseded) {
+        return superseded.needsCheckpoint()
+                && superseded.kept(environment.clock().instant()).isEmpty();
     }
 
     private boolean hasOldTail(Head head, InstalledCheckpoint stored) {

@@ -3,6 +3,7 @@ package io.culver.mailbox.store;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -19,4 +20,12 @@ public interface SnapshotStore {
 
     /** Deletes objects; succeeds if some do not exist. */
     void delete(AccountId account, Collection<ObjectId> ids);
+
+    /**
+     * How long an object must stay after the last checkpoint that needs it was replaced: a backup
+     * may copy the objects that much later than the logs.
+     */
+    default Duration deletionDelay() {
+        return Duration.ZERO;
+    }
 }

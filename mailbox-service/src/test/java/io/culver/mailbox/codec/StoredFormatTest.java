@@ -162,6 +162,15 @@ class StoredFormatTest {
                                     new AnnotationName("/private/comment"),
                                     Octets.wrap(new byte[] {0, -1}))));
 
+    private static final Superseded SUPERSEDED =
+            new Superseded(
+                    List.of(
+                            new Superseded.Group(
+                                    Instant.ofEpochMilli(5),
+                                    List.of(new ObjectId(new UUID(5, 6)), ID)),
+                            new Superseded.Group(
+                                    Instant.EPOCH, List.of(new ObjectId(new UUID(7, 8))))),
+                    true);
     private static final RetainedPast RETAINED =
             new RetainedPast(
                     List.of(
@@ -210,7 +219,7 @@ class StoredFormatTest {
                         List.of(
                                 new CheckpointRoot.Delta(
                                         List.of(ID), new ModSeq(8), 9, new ModSeq(10))),
-                        List.of(new ObjectId(new UUID(7, 8))),
+                        SUPERSEDED,
                         9,
                         RETAINED);
         Octets stored = RootCodec.encode(root, ID);

@@ -2,6 +2,8 @@ package io.culver.standalone.administration;
 
 import io.culver.file.DurableFiles;
 import io.culver.file.PrivateFiles;
+import io.culver.mailbox.grpc.AccountPartBatches;
+import io.culver.mailbox.move.AccountPart;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.mailbox.v1.AccountParts;
@@ -56,9 +58,27 @@ public final class PackedAccount {
             account.accept(message -> write(message, crc, out));
             out.flush();
         } catch (UncheckedIOException e) {
+            Files.deleteIfExists(part);
             throw e.getCause();
+        } catch (IOException | RuntimeException e) {
+            Files.deleteIfExists(part);
+            throw e;
         }
         DurableFiles.rename(part, file);
+    }
+
+    /**
+     * As {@link #write}, for an account that this process reads from a store.
+     *
+     * @param progress receives all that is written
+     */
+    public void writeParts(Consumer<Consumer<AccountPart>> account, MessageCount progress)
+            throws IOException {
+        write(out -> {
+            var batches = new AccountPartBatches(progress.andThen(out));
+            account.accept(batches);
+            batches.flush();
+        });
     }
 
     private static void write(AccountParts message, CRC32C crc, DataOutputStream out) {

@@ -1,12 +1,26 @@
 package io.culver.standalone.command;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.backup.ClusterBackup;
+import io.culver.standalone.backup.NodeCommands;
+import io.culver.storage.cassandra.CassandraConfig;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -14,26 +28,91 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backup",
         description = {
-            "Copies the embedded store, with all mail and accounts, while Culver runs.",
-            "The copy takes the place of the directory 'store' in the data directory when you need"
-                    + " it."
+            "Copies all mail and accounts while Culver runs.",
+            "A copy of the embedded store takes the place of the directory 'store' in the data directory when you need it. For Cassandra, give --config; see 'culver restore' and 'culver account pack --backup'."
         })
 public final class BackupCommand implements Callable<Integer> {
     @Mixin private RunningService service = new RunningService();
-
+    @Mixin private ClusterOption cluster = new ClusterOption();
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "DIR", description = "The directory to create.")
     private Path directory = Path.of("");
 
+    @ArgGroup private Mode mode = new Mode();
+
+    @Option(
+            names = "--nodetool",
+            paramLabel = "COMMAND",
+            description = "nodetool on the nodes, with its options (default: ${DEFAULT-VALUE}).")
+    private String nodetool = "nodetool";
+
+    /** What to do for a cluster; without any, the command prints a script. */
+    private static final class Mode {
+        @Option(
+                names = "--on",
+                paramLabel = "COMMAND",
+                description =
+                        "How to run a line of the shell on a Cassandra node, with {} for its address, such as 'ssh root@{}'. Without it, the lines are printed.")
+        private @Nullable String remote;
+
+        @Option(names = "--finish", description = "Ends a backup whose printed lines have run.")
+        private boolean finishes;
+
+        @Option(names = "--check", description = "Only checks that a cluster's backup is whole.")
+        private boolean checks;
+    }
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
+        PrintWriter out = spec.commandLine().getOut();
+        lines().forEach(out::println);
+        out.flush();
+        return 0;
+    }
+
+    private List<String> lines() throws IOException {
+        var progress = new BackupProgress(spec.commandLine().getErr());
+        if (mode.checks) {
+            return whole(ClusterBackup.check(directory, progress));
+        }
+        if (mode.finishes) {
+            return whole(new ClusterBackup(cluster.require(), directory, progress).finish());
+        }
+        if (mode.remote != null) {
+            var commands = new NodeCommands(mode.remote, nodetool);
+            return whole(new ClusterBackup(cluster.require(), directory, progress).take(commands));
+        }
+        Optional<CassandraConfig> cassandra = cluster.find();
+        if (cassandra.isPresent()) {
+            return new ClusterBackup(cassandra.get(), directory, progress)
+                    .script(new NodeCommands("ssh {}", nodetool), finishing());
+        }
         try (AdministrationClient client = service.connect()) {
             client.backUp(directory);
         }
-        PrintWriter out = spec.commandLine().getOut();
-        out.println("store copied to " + directory);
-        out.flush();
-        return 0;
+        if (isTemporary(directory.toAbsolutePath().normalize()) && Files.notExists(directory)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "the service has a temporary directory of its own, in which the copy is lost when it stops: give another place, such as /var/backups/culver");
+        }
+        return List.of("store copied to " + directory);
+    }
+
+    /** Systemd's {@code PrivateTmp=} replaces these directories for a service. */
+    private static boolean isTemporary(Path path) {
+        return path.startsWith("/tmp") || path.startsWith("/var/tmp");
+    }
+
+    private List<String> finishing() {
+        List<String> words = new ArrayList<>(List.of("culver", "backup", "--finish"));
+        cluster.file().ifPresent(it -> words.add("--config=" + it.toAbsolutePath()));
+        words.add(directory.toAbsolutePath().toString());
+        return words;
+    }
+
+    private List<String> whole(Instant begun) {
+        return List.of(
+                "%s is whole: it has %s".formatted(directory, BackupProgress.allBefore(begun)));
     }
 }

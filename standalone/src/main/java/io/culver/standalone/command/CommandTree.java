@@ -32,6 +32,7 @@ public final class CommandTree {
                     ImportCommand.class,
                     ExportCommand.class,
                     BackupCommand.class,
+                    RestoreCommand.class,
                     RecoverCommand.class,
                     CertificatesCommand.class);
 

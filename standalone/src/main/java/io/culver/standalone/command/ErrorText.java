@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.model.MailException;
+import io.culver.standalone.backup.BackupException;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.storage.UnusableStoreException;
 import io.grpc.Status;
@@ -22,6 +23,7 @@ public final class ErrorText {
         return switch (failure) {
             case ConfigurationException e -> text(e);
             case MailException e -> text(e);
+            case BackupException e -> text(e);
             case NoSuchFileException e -> "no such file: " + text(e);
             case FileAlreadyExistsException e -> "file exists already: " + text(e);
             case AccessDeniedException e -> "no permission: " + text(e);

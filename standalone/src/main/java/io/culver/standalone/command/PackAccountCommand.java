@@ -3,13 +3,18 @@ package io.culver.standalone.command;
 import io.culver.standalone.administration.AccountMoves;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.PackedAccount;
+import io.culver.standalone.backup.AccountFromBackup;
+import io.culver.standalone.backup.CassandraProgram;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
@@ -31,9 +36,42 @@ final class PackAccountCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "FILE", description = "The file to write.")
     private Path file = Path.of("");
 
+    @Option(
+            names = "--backup",
+            paramLabel = "DIR",
+            description =
+                    "Reads the account out of this backup of a cluster, without any service. Its mailboxes get a new UIDVALIDITY.")
+    private @Nullable Path backup;
+
+    @Option(
+            names = "--cassandra",
+            paramLabel = "DIR",
+            defaultValue = "${env:CASSANDRA_HOME:-/usr/share/cassandra}",
+            description =
+                    "Where Cassandra is installed, which reads the backup (default: ${DEFAULT-VALUE}).")
+    private Path cassandra = Path.of("");
+
+    @Option(
+            names = "--cassandra-java",
+            paramLabel = "PROGRAM",
+            description = "The Java that it runs on (default: ${DEFAULT-VALUE}).")
+    private String java = "java";
+
+    @Mixin private ClusterOption cluster = new ClusterOption();
+
+    @Option(
+            names = "--from-cluster",
+            paramLabel = "NAME",
+            description =
+                    "The name of the backup's Cassandra cluster, if the configured one has another.")
+    private @Nullable String origin;
+
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         var progress = new MoveProgress(account.toString(), spec.commandLine().getErr());
+        if (backup != null) {
+            return packFrom(backup, progress);
+        }
         try (AdministrationClient client = parent.connect()) {
             new PackedAccount(file)
                     .write(out ->
@@ -43,5 +81,25 @@ final class PackAccountCommand implements Callable<Integer> {
         out.println("account " + account + " packed into " + file);
         out.flush();
         return 0;
+    }
+
+    private int packFrom(Path directory, MoveProgress count)
+            throws IOException, InterruptedException {
+        var source =
+                new AccountFromBackup(
+                        directory,
+                        new CassandraProgram(cassandra, java),
+                        new BackupProgress(spec.commandLine().getErr()));
+        source.requireCluster(cluster.find(), Optional.ofNullable(origin));
+        long damaged = source.pack(account.login(), new PackedAccount(file), count);
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(
+                "account %s packed into %s, with %s"
+                        .formatted(account, file, BackupProgress.allBefore(source.begun())));
+        if (damaged > 0) {
+            out.println("messages that are damaged or missing: " + damaged);
+        }
+        out.flush();
+        return damaged == 0 ? 0 : 1;
     }
 }

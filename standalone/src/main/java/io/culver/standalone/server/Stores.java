@@ -18,15 +18,29 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** Opens the store that {@code culver.store} names. */
-final class Stores {
+public final class Stores {
     private Stores() {}
 
     /** Checks the settings of the store without opening it. */
     static void check(Settings settings) {
         if (StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA) {
             var _ = config(settings.cassandra());
+        }
+    }
+
+    /** How to reach Cassandra, if this configuration has it as the store. */
+    public static Optional<CassandraConfig> cassandra(Map<String, Object> values) {
+        if (!values.containsKey("culver.store")) {
+            return Optional.empty(); // without the time that reading all settings takes
+        }
+        try (Settings settings = Settings.of(values)) {
+            return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
+                    ? Optional.of(config(settings.cassandra()))
+                    : Optional.empty();
         }
     }
 

@@ -1,160 +1,205 @@
 package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.testkit.Compilers;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
+import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.management.JMException;
-import javax.management.ObjectName;
-import javax.management.remote.JMXConnector;
-import javax.management.remote.JMXConnectorFactory;
-import javax.management.remote.JMXServiceURL;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Restores the snapshots of two Cassandra nodes into a new one, with the commands of
- * docs/backup.md.
- */
+/** Follows the part of docs/backup.md for clusters word for word, and with bad input. */
 @Tag("proof")
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
     private static final List<String> MAILBOXES = List.of("INBOX", "Archive");
+    private static final NodeSetting NODE =
+            new NodeSetting(CommitLogSync.BATCH, Map.of("cluster_name", "mail"), NodeSetting.BRIEF)
+                    .managed(List.of());
+    private static final String TAKE = "--on 'ssh root@{}'";
+    private static final String RESTORE = "./culver restore";
 
     @TempDir private Path folder;
 
     @Test
-    void allMailIsRestored() throws Exception {
-        Path backup = folder.resolve("backup");
-        List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
-        List<CassandraProcess> old = CassandraNode.ring(2, node -> managedAt(ports.get(node)));
+    void oneAccountAndAllMailAreRestored() throws Exception {
+        String launcher =
+                "#!/bin/sh\nexec %s \"$@\"\n"
+                        .formatted(
+                                CulverProcess.command(List.of("-Xmx256m")).stream()
+                                        .map(it -> "'" + it + "'")
+                                        .collect(Collectors.joining(" ")));
+        OperatorPrograms.script(folder.resolve("culver"), launcher);
+        OperatorPrograms.script(programs().bin().resolve("culver"), launcher);
+        var _ = programs().install();
+        List<CassandraProcess> old = CassandraNode.ring(2, _ -> NODE);
         List<String> mail;
         try {
-            Culver culver = new Culver("old", old.getFirst());
-            try (CulverProcess process = culver.start()) {
+            programs().reach(old);
+            Culver culver = new Culver("culver.yml", old.getFirst());
+            try (CulverProcess _ = culver.start()) {
                 culver.fill();
                 mail = culver.mail();
-                var _ = process.stop();
+                takeBackups(old);
+                restoreOneAccount(culver, mail);
             }
-            for (int node = 0; node < old.size(); node++) {
-                snapshot(ports.get(node));
-                String copy =
-                        documented("snapshots/today")
-                                .replace("/var/lib/cassandra", old.get(node).directory().toString())
-                                .replace("/backup/node1", backup.resolve("node" + node).toString());
-                run(copy);
-            }
+            refuses(
+                    "keyspace culver is in use",
+                    documented(RESTORE).replace("new.yml", "culver.yml"));
+            refuseBackups(old.getLast());
         } finally {
             old.forEach(CassandraNode::close);
         }
+        try (CassandraProcess next = CassandraNode.ring(1, _ -> NODE).getFirst()) {
+            restoreAll(next, mail);
+        }
+        run(documented("--check"));
+    }
 
-        List<CassandraProcess> next =
-                CassandraNode.ring(1, _ -> NodeSetting.of(CommitLogSync.BATCH));
-        try {
-            Culver culver = new Culver("next", next.getFirst());
-            try (CulverProcess tables = culver.start()) {
-                var _ = tables.stop();
+    private OperatorPrograms programs() {
+        return new OperatorPrograms(folder.resolve("programs"));
+    }
+
+    private void takeBackups(List<CassandraProcess> nodes)
+            throws IOException, InterruptedException {
+        String said = run(documented(TAKE));
+        assertTrue(
+                said.contains("today is whole: it has every change acknowledged before 20"), said);
+        refuses("exists already", documented(TAKE));
+        said = run(documented("sh backup.sh"));
+        assertTrue(said.contains("by-hand is whole"), said);
+        for (CassandraProcess node : nodes) {
+            try (Stream<Path> files = Files.walk(node.directory().resolve("data/culver"), 3)) {
+                assertEquals(
+                        List.of(),
+                        files.filter(it -> it.toString().contains("/snapshots/")).toList());
             }
-            writeLoader(next.getFirst());
-            run(
-                    documented("sstableloader")
-                            .replace("10.0.0.1", next.getFirst().contactPoint().getHostString())
-                            .replace("/backup/", backup + "/"));
-            try (CulverProcess _ = culver.start()) {
-                culver.verify();
-                assertEquals(mail, culver.mail());
-                culver.append("ada", "INBOX", 10);
-            }
-        } finally {
-            next.forEach(CassandraNode::close);
         }
     }
 
-    private static NodeSetting managedAt(int port) {
-        String options = Compilers.OPTION + " -Dcassandra.jmx.local.port=" + port;
-        return new NodeSetting(CommitLogSync.BATCH, Map.of(), Map.of("JAVA_TOOL_OPTIONS", options));
+    private void restoreOneAccount(Culver culver, List<String> mail)
+            throws IOException, InterruptedException {
+        culver.append("ada", "INBOX", 30);
+        run("./culver account delete ada --now");
+        String pack = documented("account pack").lines().findFirst().orElseThrow();
+        refuses("is of Cassandra cluster 'mail', not of 'test'", pack + " --from-cluster test");
+        refuses("Cassandra is not installed in /nowhere", pack + " --cassandra /nowhere");
+        refuses("Cassandra does not start with false", pack + " --cassandra-java false");
+        run(documented("account pack"));
+        run(documented("account verify --all --content", "data/store"));
+        List<String> back = culver.mail();
+        assertNotEquals(mail, back);
+        assertEquals(withoutValidity(mail), withoutValidity(back));
     }
 
-    /** As {@code nodetool snapshot --tag today culver}: nodetool is not in Cassandra's library. */
-    @SuppressWarnings("BanJNDI") // the server is a node of this test
-    private static void snapshot(int port) throws IOException, JMException {
-        var url = new JMXServiceURL("service:jmx:rmi:///jndi/rmi://127.0.0.1:" + port + "/jmxrmi");
-        try (JMXConnector connector = JMXConnectorFactory.connect(url)) {
-            var _ =
-                    connector
-                            .getMBeanServerConnection()
-                            .invoke(
-                                    new ObjectName("org.apache.cassandra.db:type=StorageService"),
-                                    "takeSnapshot",
-                                    new Object[] {
-                                        "today", new HashMap<>(), new String[] {"culver"}
-                                    },
-                                    new String[] {
-                                        String.class.getName(),
-                                        Map.class.getName(),
-                                        String[].class.getName()
-                                    });
+    private static List<String> withoutValidity(List<String> mail) {
+        return mail.stream()
+                .map(it -> it.replaceAll("(UIDVALIDITY|HIGHESTMODSEQ) \\d+", "$1"))
+                .toList();
+    }
+
+    private void refuseBackups(CassandraProcess node) throws IOException, InterruptedException {
+        String take = documented(TAKE).replace("today", "tomorrow").strip();
+        Path small = Files.createDirectory(folder.resolve("small"));
+        if (shell("mount -t tmpfs -o size=64k none small").exit() == 0) {
+            try {
+                refuses("has room for 0", take.replace(folder + "/backup", small.toString()));
+            } finally {
+                run("umount small");
+            }
+        }
+        refuses("failed: ", take + " --nodetool 'nodetool --no-such-option'");
+        node.kill();
+        refuses("Cassandra node " + node.address() + " is down", take);
+        assertFalse(Files.exists(folder.resolve("backup/tomorrow")));
+    }
+
+    private void restoreAll(CassandraProcess node, List<String> mail)
+            throws IOException, InterruptedException {
+        var culver = new Culver("new.yml", node);
+        String restore = documented(RESTORE).strip();
+        refuses("trying the loader", restore);
+        programs().loadInto(node);
+        OperatorPrograms.script(
+                programs().bin().resolve("failing"),
+                "#!/bin/sh\n[ $1 = --help ] || { echo no space; exit 1; }\n");
+        refuses("failed: no space", restore + " --loader failing");
+        refuses("A backup is being restored", "./culver serve --config new.yml");
+        refuses("has parts of another backup", restore.replace("today", "by-hand"));
+        String said = run(restore);
+        assertTrue(said.contains(": " + LOGINS.size() + "\n"), said);
+        try (CulverProcess _ = culver.start()) {
+            assertTrue(
+                    run(documented("account verify --all --content", "data/store"))
+                            .contains("fay"));
+            assertEquals(mail, culver.mail());
+            run(documented("account resync"));
+            culver.append("ada", "INBOX", 10);
         }
     }
 
-    /** The command in docs/backup.md that contains this text. */
-    private static String documented(String text) throws IOException {
+    private String documented(String text) throws IOException {
+        return documented(text, "is whole");
+    }
+
+    /** The first commands in docs/backup.md that contain one text and not the other. */
+    private String documented(String text, String not) throws IOException {
         return Stream.of(Files.readString(Path.of("../docs/backup.md")).split("\n\n"))
-                .filter(it -> it.startsWith("    ") && it.contains(text))
+                .filter(it -> it.startsWith("    ") && it.contains(text) && !it.contains(not))
                 .findFirst()
-                .orElseThrow();
+                .orElseThrow()
+                .replace("/backup/", folder + "/backup/");
     }
 
-    /**
-     * The loader as a command, with the ports of this node instead of the standard ones. It skips
-     * empty tables, for which it takes as long as for others.
-     */
-    private void writeLoader(CassandraProcess node) throws IOException {
-        Path loader = Files.createDirectories(folder.resolve("bin")).resolve("sstableloader");
-        Files.writeString(
-                loader,
-                """
-                #!/bin/sh
-                ls "$3"/*-Data.db > /dev/null || exit 0
-                exec %s --port %d --storage-port %d "$@"
-                """
-                        .formatted(
-                                node.tool("org.apache.cassandra.tools.BulkLoader").stream()
-                                        .map(it -> "'" + it + "'")
-                                        .collect(Collectors.joining(" ")),
-                                node.contactPoint().getPort(),
-                                node.storagePort()));
-        Files.setPosixFilePermissions(loader, PosixFilePermissions.fromString("rwx------"));
+    private record Ended(int exit, String output) {}
+
+    private String run(String commands) throws IOException, InterruptedException {
+        Ended ended = shell(commands);
+        assertEquals(0, ended.exit(), ended::output);
+        return ended.output();
     }
 
-    private void run(String commands) throws IOException, InterruptedException {
-        var shell = new ProcessBuilder("bash", "-ec", commands).redirectErrorStream(true);
-        shell.environment().putAll(NodeSetting.BRIEF);
-        shell.environment().merge("PATH", folder.resolve("bin") + ":", (path, bin) -> bin + path);
+    private void refuses(String cause, String command) throws IOException, InterruptedException {
+        Ended ended = shell(command);
+        assertEquals(1, ended.exit(), ended::output);
+        assertTrue(
+                ended.output()
+                        .lines()
+                        .anyMatch(it -> it.startsWith("culver: ") && it.contains(cause)),
+                ended::output);
+    }
+
+    private Ended shell(String commands) throws IOException, InterruptedException {
+        var shell =
+                new ProcessBuilder("sh", "-ec", commands)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true);
+        shell.environment().merge("PATH", programs().bin() + ":", (path, bin) -> bin + path);
+        shell.environment().put("CASSANDRA_HOME", programs().directory() + "/cassandra");
         Process process = shell.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), output);
+        System.out.println("$ " + commands.strip() + "\n" + output);
+        return new Ended(process.waitFor(), output);
     }
 
     /** Culver in one process that uses this Cassandra node. */
@@ -164,8 +209,8 @@ class CassandraBackupIT {
         private final int port = CulverProcess.freePort();
 
         Culver(String name, CassandraNode node) throws IOException {
-            data = folder.resolve(name);
-            config = folder.resolve(name + ".yml");
+            data = folder.resolve("data");
+            config = folder.resolve(name);
             Files.writeString(
                     config,
                     String.format(
@@ -176,7 +221,7 @@ class CassandraBackupIT {
                               warm-up: false
                               data: %s
                               imap: {port: %d, insecure-plaintext-login: true}
-                              cassandra: {contact-points: "%s:%d"}
+                              cassandra: {contact-points: "%s:%d", replication-factor: 1}
                             """,
                             data,
                             port,
@@ -240,19 +285,6 @@ class CassandraBackupIT {
                 }
             }
             return lines;
-        }
-
-        void verify() throws IOException, InterruptedException {
-            CulverProcess verify =
-                    CulverProcess.launch(
-                            List.of("-Xmx128m"),
-                            "account",
-                            "verify",
-                            "--all",
-                            "--content",
-                            "--data=" + data);
-            assertEquals(0, verify.exit(), verify::output);
-            assertTrue(verify.output().contains("fay"), verify::output);
         }
     }
 }

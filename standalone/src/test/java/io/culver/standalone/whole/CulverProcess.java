@@ -72,6 +72,13 @@ public final class CulverProcess implements AutoCloseable {
 
     /** Starts the program without waiting. */
     static CulverProcess launch(List<String> jvmOptions, String... arguments) throws IOException {
+        List<String> command = command(jvmOptions);
+        command.addAll(List.of(arguments));
+        return launch(new ProcessBuilder(command));
+    }
+
+    /** The command that runs the program, without arguments. */
+    static List<String> command(List<String> jvmOptions) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add(CLASSES);
@@ -80,8 +87,7 @@ public final class CulverProcess implements AutoCloseable {
         command.addAll(jvmOptions);
         command.addAll(ClassArchive.NATIVE_ACCESS);
         command.addAll(List.of("-cp", ClassArchive.CLASS_PATH, Culver.class.getName()));
-        command.addAll(List.of(arguments));
-        return launch(new ProcessBuilder(command));
+        return command;
     }
 
     private static CulverProcess launch(ProcessBuilder program) throws IOException {

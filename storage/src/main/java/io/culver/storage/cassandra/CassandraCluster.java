@@ -6,8 +6,11 @@ import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import io.opentelemetry.instrumentation.cassandra.v4_4.CassandraTelemetry;
+import java.util.Optional;
+import java.util.UUID;
 
 /** Opens Culver's keyspace in a Cassandra cluster. */
 public final class CassandraCluster {
@@ -39,13 +42,35 @@ public final class CassandraCluster {
             OpenTelemetry telemetry,
             MeterRegistry meters,
             Tables<T> tables) {
+        return open(config, Optional.empty(), telemetry, meters, tables);
+    }
+
+    /**
+     * Creates the keyspace for a backup, or opens it again. No other process can use it until
+     * {@link ClusterSurvey#finishRestore}. Fails as {@link #open}.
+     */
+    public static <T> T openToRestore(CassandraConfig config, UUID backup, Tables<T> tables) {
+        return open(
+                config,
+                Optional.of(backup),
+                OpenTelemetry.noop(),
+                new SimpleMeterRegistry(),
+                tables);
+    }
+
+    private static <T> T open(
+            CassandraConfig config,
+            Optional<UUID> restored,
+            OpenTelemetry telemetry,
+            MeterRegistry meters,
+            Tables<T> tables) {
         boolean joinsSmallMessages;
         var connector = new Connector(config);
         try (CqlSession session = connector.connectToChangeTheSchema()) {
             var checks = new StartupChecks(session, config);
             checks.checkNodes();
             var schema = new SchemaMigrator(session, config);
-            schema.migrate();
+            schema.migrate(restored);
             joinsSmallMessages = config.joinsSmallMessages() || schema.joinsSmallMessages();
             checks.checkTables();
             checks.checkHome();

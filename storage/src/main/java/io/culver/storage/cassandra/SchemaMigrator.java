@@ -55,6 +55,9 @@ final class SchemaMigrator {
      */
     static final int JOINS_SMALL_MESSAGES = 2_001;
 
+    /** Recorded while a backup is restored into the keyspace, with its id as the runner. */
+    static final int RESTORING = 3_001;
+
     private static final String KEYSPACE =
             "SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = ?";
 
@@ -85,10 +88,28 @@ final class SchemaMigrator {
      * those of different major versions never do.
      */
     void migrate() {
+        migrate(Optional.empty());
+    }
+
+    /**
+     * As {@link #migrate()}.
+     *
+     * @param restored the backup that is to be restored into the keyspace; all other processes
+     *     refuse the keyspace from now on
+     */
+    void migrate(Optional<UUID> restored) {
         if (!isCreated()) {
             createKeyspace();
             createVersions();
             awaitAgreement();
+        }
+        if (restored.isPresent()) {
+            var _ = versions.begin(RESTORING, restored.get());
+        }
+        if (!versions.find(RESTORING).map(SchemaVersionTable.Work::runner).equals(restored)) {
+            throw new UnusableStoreException(
+                    "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
+                            .formatted(config.keyspace()));
         }
         if (versions.find(FILES.size() + 1).isPresent()) {
             throw new UnusableStoreException(
@@ -97,6 +118,14 @@ final class SchemaMigrator {
         }
         applyAll(FILES, 1);
         applyAll(ADDITIONS, FIRST_ADDITION);
+    }
+
+    /** Whether this version of Culver knows a recorded version. */
+    static boolean isKnown(int version) {
+        return (version >= 1 && version <= FILES.size())
+                || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
+                || version == JOINS_SMALL_MESSAGES
+                || version == RESTORING;
     }
 
     /** Whether every process that uses the keyspace finds small messages beside their metas. */

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -30,6 +31,15 @@ final class SchemaVersionTable {
     private static final String FINISH =
             """
             UPDATE schema_version SET done = true WHERE version = ? IF runner = ?
+            """;
+
+    private static final String DELETE =
+            """
+            DELETE FROM schema_version WHERE version = ? IF runner = ?
+            """;
+    private static final String LIST =
+            """
+            SELECT version FROM schema_version
             """;
 
     /** Timeout of statements, including schema changes, which take longer than usual requests. */
@@ -86,6 +96,16 @@ final class SchemaVersionTable {
     /** Records that the version is applied, unless another process has claimed it meanwhile. */
     void finish(int version, UUID runner) {
         run(FINISH, version, runner);
+    }
+
+    /** Deletes the record of a version, if this runner has it. */
+    void delete(int version, UUID runner) {
+        run(DELETE, version, runner);
+    }
+
+    /** All recorded versions, ascending. */
+    List<Integer> list() {
+        return run(LIST).all().stream().map(row -> row.getInt("version")).sorted().toList();
     }
 
     private ResultSet run(String cql, Object... values) {

@@ -15,6 +15,9 @@ import java.nio.file.Path;
  * and copies them elsewhere. The copy gets its name when it is complete and on the disk.
  */
 public final class EmbeddedBackup implements StoreBackup {
+    private static final String WHERE =
+            "that of the Debian package may write below /var/backups/culver";
+
     private final Database database;
 
     public EmbeddedBackup(Database database) {
@@ -33,10 +36,21 @@ public final class EmbeddedBackup implements StoreBackup {
             database.copyTo(DataDirectory.database(part));
             DurableFiles.rename(part, directory);
         } catch (IOException e) {
+            discard(part);
             throw new MailException(
                     MailError.UNAVAILABLE,
-                    "The service, which runs as user %s, cannot write %s: %s"
-                            .formatted(System.getProperty("user.name"), directory, reason(e)));
+                    "The service, which runs as user %s, cannot write %s: %s; %s"
+                            .formatted(
+                                    System.getProperty("user.name"), directory, reason(e), WHERE));
+        }
+    }
+
+    /** It may have filled the disk. */
+    private static void discard(Path part) {
+        try {
+            PrivateFiles.deleteDirectory(part);
+        } catch (IOException _) {
+            // The next backup of this name deletes it.
         }
     }
 

@@ -105,9 +105,7 @@ public final class CassandraProcess implements CassandraNode {
 
     /** Connects to a running node whose setting is {@link NodeSetting#managed}. */
     public Management manage() throws IOException {
-        return new Management(
-                managementPort.orElseThrow(() -> new IllegalStateException("the node has no JMX")),
-                directory);
+        return new Management(managementPort(), directory);
     }
 
     public synchronized boolean isAlive() {
@@ -125,10 +123,12 @@ public final class CassandraProcess implements CassandraNode {
     }
 
     /** The command that runs a tool of the same release, such as its bulk loader. */
-    public List<String> tool(String mainClass) {
-        List<String> line = new ArrayList<>(command.command());
-        line.set(line.size() - 1, mainClass);
-        return line;
+    List<String> tool(String mainClass) throws IOException {
+        return directory.tool(mainClass);
+    }
+
+    int managementPort() {
+        return managementPort.orElseThrow(() -> new IllegalStateException("the node has no JMX"));
     }
 
     @Override

@@ -1,11 +1,7 @@
 package io.culver.testkit.cassandra;
 
 import java.io.IOException;
-import java.lang.classfile.ClassFile;
-import java.lang.constant.ClassDesc;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,9 +18,6 @@ import javax.management.remote.JMXServiceURL;
 public final class Management implements AutoCloseable {
     private static final String STORAGE = "org.apache.cassandra.db:type=StorageService";
     private static final String METRICS = "org.apache.cassandra.metrics:";
-
-    /** The superclass of the command {@code sjk}, from a library that the class path lacks. */
-    private static final String MISSING = "org.gridkit.jvmtool.cli.CommandLauncher";
 
     private final int port;
     private final NodeDirectory directory;
@@ -49,7 +42,7 @@ public final class Management implements AutoCloseable {
      * @throws IOException if it fails, with its output
      */
     public String nodetool(String arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(directory.nodetool(placeholder()));
+        List<String> command = new ArrayList<>(directory.nodetool());
         command.addAll(List.of("--port", Integer.toString(port)));
         command.addAll(List.of(arguments.split(" ", -1)));
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -60,23 +53,6 @@ public final class Management implements AutoCloseable {
                             .formatted(arguments, output, directory.logTail()));
         }
         return output;
-    }
-
-    /**
-     * A directory with an empty {@link #MISSING}: nodetool loads all commands before it runs one.
-     */
-    private Path placeholder() throws IOException {
-        Path classes = directory.path().resolve("nodetool");
-        Path file = classes.resolve(MISSING.replace('.', '/') + ".class");
-        Files.createDirectories(file.getParent());
-        ClassFile.of()
-                .buildTo(
-                        file,
-                        ClassDesc.of(MISSING),
-                        empty ->
-                                empty.withVersion(ClassFile.JAVA_17_VERSION, 0)
-                                        .withFlags(ClassFile.ACC_PUBLIC));
-        return classes;
     }
 
     /** The addresses of the nodes that own tokens, up or down. Joining nodes own none yet. */

@@ -5,6 +5,8 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 
 /** The temporary directory of a Cassandra process: configuration, data and log. */
 record NodeDirectory(Path path) {
@@ -21,6 +25,11 @@ record NodeDirectory(Path path) {
 
     /** A Java agent that Cassandra needs to measure its memtables. */
     private static final String MEMORY_METER = "jamm-";
+
+    /**
+     * The superclass of nodetool's command {@code sjk}, from a library that the class path lacks.
+     */
+    private static final String MISSING = "org.gridkit.jvmtool.cli.CommandLauncher";
 
     static NodeDirectory create() {
         try {
@@ -68,12 +77,13 @@ record NodeDirectory(Path path) {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()));
     }
 
-    /**
-     * The command that runs nodetool, which keeps its history in this directory.
-     *
-     * @param classes extends the class path
-     */
-    List<String> nodetool(Path classes) {
+    /** The command that runs nodetool, which keeps its history in this directory. */
+    List<String> nodetool() throws IOException {
+        return tool("org.apache.cassandra.tools.NodeTool");
+    }
+
+    /** The command that runs one of Cassandra's tools. */
+    List<String> tool(String mainClass) throws IOException {
         return List.of(
                 Jdk17.home().resolve("bin/java").toString(),
                 "@" + path.resolve("jvm17.options"),
@@ -81,8 +91,26 @@ record NodeDirectory(Path path) {
                 "-Duser.home=" + path,
                 "-Dlogback.configurationFile=" + path.resolve("logback-cassandra.xml"),
                 "-cp",
-                classpath() + File.pathSeparator + classes,
-                "org.apache.cassandra.tools.NodeTool");
+                classpath() + File.pathSeparator + placeholder(),
+                mainClass);
+    }
+
+    /** A jar with an empty {@link #MISSING}: nodetool loads all commands before it runs one. */
+    private Path placeholder() throws IOException {
+        Path jar = path.resolve("placeholder.jar");
+        if (Files.notExists(jar)) {
+            try (var out = new ZipOutputStream(Files.newOutputStream(jar))) {
+                out.putNextEntry(new ZipEntry(MISSING.replace('.', '/') + ".class"));
+                out.write(
+                        ClassFile.of()
+                                .build(
+                                        ClassDesc.of(MISSING),
+                                        empty ->
+                                                empty.withVersion(ClassFile.JAVA_17_VERSION, 0)
+                                                        .withFlags(ClassFile.ACC_PUBLIC)));
+            }
+        }
+        return jar;
     }
 
     /** The release of Cassandra, from the name of its jar. */
@@ -91,7 +119,7 @@ record NodeDirectory(Path path) {
         return name.substring(SERVER.length(), name.lastIndexOf('.'));
     }
 
-    private static String classpath() {
+    static String classpath() {
         return new String(read("cassandra.classpath"), StandardCharsets.UTF_8).strip();
     }
 

@@ -125,6 +125,14 @@ final class LoginTable {
         client.scan(list.bind().setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row)));
     }
 
+    void forEachRow(Consumer<Keyed> visitor) {
+        client.scan(
+                list.bind().setPageSize(PAGE_ROWS),
+                row ->
+                        visitor.accept(
+                                new Keyed(new LoginName(Columns.text(row, "login")), entry(row))));
+    }
+
     void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
         TokenRanges.select(slice, listRange, list)
                 .ifPresent(it ->

@@ -1,6 +1,7 @@
 package io.culver.mailbox.store.cassandra;
 
 import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.model.AccountId;
@@ -8,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 
@@ -45,5 +47,10 @@ final class CassandraSnapshotStore implements SnapshotStore {
     @Override
     public void delete(AccountId account, Collection<ObjectId> ids) {
         table.delete(account, ids);
+    }
+
+    @Override
+    public Duration deletionDelay() {
+        return BackupLimits.OBJECT_DELAY;
     }
 }

@@ -1,6 +1,8 @@
 package io.culver.mailbox.store.cassandra;
 
 import io.culver.accounts.store.cassandra.CassandraAccountStore;
+import io.culver.accounts.store.cassandra.LoadedNames;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.model.DataSize;
 import io.culver.storage.LostChanges;
@@ -10,6 +12,7 @@ import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.CqlClient;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** A store in a keyspace of a Cassandra cluster, shared by any number of processes. */
@@ -23,6 +26,21 @@ public final class CassandraStore {
     public static Store open(
             CassandraConfig config, OpenTelemetry telemetry, MeterRegistry meters) {
         return CassandraCluster.open(config, telemetry, meters, CassandraStore::storeOn);
+    }
+
+    /** A store into which a backup is restored. */
+    public record Restoring(Store store, LoadedRows rows) {}
+
+    /** Opens the store as {@link CassandraCluster#openToRestore} does. */
+    public static Restoring openToRestore(CassandraConfig config, UUID backup) {
+        return CassandraCluster.openToRestore(config, backup, CassandraStore::restoringOn);
+    }
+
+    private static Restoring restoringOn(CqlClient client, boolean joinsSmallMessages) {
+        var names = new LoadedNames(client);
+        return new Restoring(
+                storeOn(client, joinsSmallMessages),
+                new CassandraLoadedRows(client, names::claimAll, names::record));
     }
 
     private static Store storeOn(CqlClient client, boolean joinsSmallMessages) {

@@ -1,0 +1,117 @@
+package io.culver.standalone.backup;
+
+import io.culver.mailbox.restore.RestoredStore;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.model.LoginName;
+import io.culver.standalone.administration.MessageCount;
+import io.culver.standalone.administration.PackedAccount;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Reads one account out of a cluster's backup. A temporary Cassandra node opens the SSTables of all
+ * nodes where they are, and reads only those parts that have the account.
+ */
+public final class AccountFromBackup {
+    private final Path directory;
+    private final CassandraProgram program;
+    private final Progress progress;
+    private final Manifest manifest;
+
+    /** Fails unless the directory has a finished backup. */
+    public AccountFromBackup(Path directory, CassandraProgram program, Progress progress)
+            throws IOException {
+        this.directory = directory;
+        this.program = program;
+        this.progress = progress;
+        manifest = Manifest.of(directory);
+    }
+
+    /** Every change that was acknowledged before this time is in the backup. */
+    public Instant begun() {
+        return manifest.plan().begun();
+    }
+
+    /**
+     * Fails unless the backup is of the expected cluster, or else of the configured one, if any.
+     */
+    public void requireCluster(Optional<CassandraConfig> config, Optional<String> expected) {
+        if (expected.isPresent()) {
+            manifest.requireCluster(expected.get(), expected);
+        } else if (config.isPresent()) {
+            try (var cluster = new ClusterSurvey(config.get())) {
+                manifest.requireCluster(cluster.name(), expected);
+            }
+        }
+    }
+
+    /**
+     * Writes the account into a file.
+     *
+     * @return the number of its messages that are damaged or missing
+     */
+    public long pack(LoginName login, PackedAccount file, MessageCount count)
+            throws IOException, InterruptedException {
+        Plan plan = manifest.plan();
+        BackupFiles files = BackupFiles.of(manifest, directory);
+        var _ = program.agent();
+        progress.step("opening the backup of cluster '%s'".formatted(plan.cluster()));
+        try (var node = new TemporaryCassandra(program, plan.partitioner())) {
+            open(node, files);
+            CassandraStore.Restoring opened =
+                    CassandraStore.openToRestore(node.config(), plan.id());
+            var damaged = new AtomicLong();
+            Consumer<String> damage =
+                    what -> {
+                        damaged.incrementAndGet();
+                        progress.step(login + ": " + what);
+                    };
+            try (Store store = opened.store();
+                    ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+                var restored =
+                        new RestoredStore(
+                                store, store.accounts(), opened.rows(), plan.begun(), threads);
+                file.writeParts(
+                        out ->
+                                restored.read(
+                                        login, Clock.systemUTC(), new SecureRandom(), damage, out),
+                        count);
+            }
+            return damaged.get();
+        }
+    }
+
+    /**
+     * Creates the tables, and starts the node again with the backup's files in their directories.
+     */
+    private void open(TemporaryCassandra node, BackupFiles files)
+            throws IOException, InterruptedException {
+        node.start();
+        CassandraStore.openToRestore(node.config(), manifest.plan().id()).store().close();
+        Map<String, UUID> tables;
+        try (var survey = new ClusterSurvey(node.config())) {
+            tables = survey.tables();
+        }
+        node.stop();
+        for (String table : manifest.plan().loadedTables()) {
+            BackupFiles.link(
+                    files.sstables(table),
+                    node.directory(table, Objects.requireNonNull(tables.get(table))));
+        }
+        node.start();
+    }
+}

@@ -1,0 +1,275 @@
+package io.culver.standalone.backup;
+
+import io.culver.accounts.store.Deletion;
+import io.culver.file.PrivateFiles;
+import io.culver.mailbox.limits.BackupLimits;
+import io.culver.mailbox.restore.DeletionsMeanwhile;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
+import io.culver.storage.cassandra.ClusterSurvey.Member;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+
+/**
+ * Takes a backup of a cluster while users work: snapshots of all nodes, table by table in the order
+ * of the {@link Plan}, copied into one directory.
+ */
+public final class ClusterBackup {
+    private static final String PLAN = "plan.json";
+
+    /** Nodes that take a snapshot at the same time. */
+    private static final int SNAPSHOTS_AT_ONCE = 64;
+
+    /** Nodes that send their files at the same time. */
+    private static final int COPIES_AT_ONCE = 8;
+
+    private final CassandraConfig config;
+    private final Path directory;
+    private final Progress progress;
+
+    /**
+     * What a backup knows before its first snapshot.
+     *
+     * @param deleted all records of deleted accounts
+     */
+    record Beginning(Plan plan, List<StoredDeletion> deleted) {}
+
+    public ClusterBackup(CassandraConfig config, Path directory, Progress progress) {
+        this.config = config;
+        this.directory = directory.toAbsolutePath();
+        this.progress = progress;
+    }
+
+    /**
+     * Takes the backup. After a failure, the directory is deleted.
+     *
+     * @return the time before which every acknowledged change is in it
+     */
+    public Instant take(NodeCommands commands) throws IOException {
+        Beginning beginning = begin();
+        Plan plan = beginning.plan();
+        try {
+            for (int step = 1; step <= Plan.STEPS; step++) {
+                int number = step;
+                progress.step("snapshots, step %d of %d".formatted(step, Plan.STEPS));
+                onAll(
+                        plan,
+                        SNAPSHOTS_AT_ONCE,
+                        node -> run("the snapshot", node, commands.snapshot(plan, node, number)));
+            }
+            DeletionsMeanwhile deletions = afterSnapshots(beginning);
+            checkRoom(plan, commands);
+            copy(plan, commands);
+            return finish(new BackupFiles(plan, directory), plan, deletions);
+        } catch (IOException | RuntimeException e) {
+            PrivateFiles.deleteDirectory(directory);
+            throw e;
+        } finally {
+            clear(plan, commands);
+        }
+    }
+
+    /** Begins a backup, and returns the script by which the operator takes it. */
+    public List<String> script(NodeCommands commands, List<String> finish) throws IOException {
+        Beginning beginning = begin();
+        Plan plan = beginning.plan();
+        JsonFiles.write(directory.resolve(PLAN), beginning);
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "# Nothing is copied yet. Run these lines, or give --on to have them run. Those of one step may run at the same time.");
+        lines.add(
+                "# The last snapshot must be taken before "
+                        + plan.begun()
+                                .plus(BackupLimits.SNAPSHOT_TIME)
+                                .truncatedTo(ChronoUnit.SECONDS)
+                        + ".");
+        lines.add("set -e");
+        for (int step = 1; step <= Plan.STEPS; step++) {
+            lines.add("# Step %d: snapshots, on all nodes before the next step".formatted(step));
+            for (Member node : plan.nodes()) {
+                lines.add(commands.snapshot(plan, node, step));
+            }
+        }
+        lines.add("# Step %d: copy them".formatted(Plan.STEPS + 1));
+        plan.nodes().forEach(node -> lines.addAll(commands.copy(plan, node, directory)));
+        lines.add(
+                "# Step %d: check the copies; only then is this a backup"
+                        .formatted(Plan.STEPS + 2));
+        lines.add(finish.stream().map(Shell::quote).collect(Collectors.joining(" ")));
+        lines.add("# Step %d: free the space on the nodes".formatted(Plan.STEPS + 3));
+        plan.nodes().forEach(node -> lines.add(commands.clear(plan, node)));
+        return lines;
+    }
+
+    /** Ends a backup whose {@link #script} has run. Returns the same as {@link #take}. */
+    public Instant finish() throws IOException {
+        Path file = directory.resolve(PLAN);
+        if (Files.notExists(file)) {
+            throw new BackupException("%s has no backup that waits to be finished", directory);
+        }
+        Beginning beginning = JsonFiles.read(file, Beginning.class);
+        DeletionsMeanwhile deletions = afterSnapshots(beginning);
+        var files = new BackupFiles(beginning.plan(), directory);
+        files.checkOrder();
+        Instant begun = finish(files, beginning.plan(), deletions);
+        Files.delete(file);
+        return begun;
+    }
+
+    /**
+     * Reads all files of a backup, and fails unless it is whole. Returns the same as {@link #take}.
+     */
+    public static Instant check(Path directory, Progress progress) throws IOException {
+        Manifest manifest = Manifest.of(directory);
+        BackupFiles.of(manifest, directory)
+                .checkContents(progress.counting("checked", manifest.octets()));
+        return manifest.plan().begun();
+    }
+
+    private Beginning begin() throws IOException {
+        if (Files.exists(directory)) {
+            throw new BackupException("%s exists already", directory);
+        }
+        Plan plan;
+        try (var cluster = new ClusterSurvey(config)) {
+            List<Member> nodes = cluster.members(); // first, as it names a node that is down
+            List<Integer> schema = cluster.schemaVersions();
+            if (schema.isEmpty()) {
+                throw new BackupException(
+                        "Cassandra has no keyspace %s with tables of Culver", config.keyspace());
+            }
+            if (!schema.stream().allMatch(ClusterSurvey::isKnown)) {
+                throw new BackupException(
+                        "a newer version of Culver has upgraded keyspace %s: take the backup with that version",
+                        config.keyspace());
+            }
+            plan =
+                    new Plan(
+                            UUID.randomUUID(),
+                            cluster.name(),
+                            cluster.partitioner(),
+                            config.keyspace(),
+                            cluster.now().toEpochMilli(),
+                            schema,
+                            cluster.tables(),
+                            nodes);
+        }
+        var beginning = new Beginning(plan, StoredDeletion.of(deletions()));
+        for (Member node : plan.nodes()) {
+            PrivateFiles.createDirectories(directory.resolve(node.address()));
+        }
+        return beginning;
+    }
+
+    private List<Deletion> deletions() {
+        List<Deletion> all = new ArrayList<>();
+        try (Store store =
+                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+            store.accounts().directory().forEachDeletion(all::add);
+        }
+        return all;
+    }
+
+    /** A node that has joined has rows that no snapshot may have. */
+    private DeletionsMeanwhile afterSnapshots(Beginning beginning) {
+        Plan plan = beginning.plan();
+        try (var cluster = new ClusterSurvey(config)) {
+            if (!cluster.tables().equals(plan.tables())) {
+                throw new BackupException(
+                        "the backup was begun with another cluster or keyspace, or tables were added since");
+            }
+            if (!cluster.memberIds()
+                    .equals(plan.nodes().stream().map(Member::id).collect(Collectors.toSet()))) {
+                throw new BackupException(
+                        "nodes have joined or left the cluster since the backup began: take another one");
+            }
+        }
+        return DeletionsMeanwhile.between(
+                beginning.deleted().stream().map(StoredDeletion::deletion).toList(), deletions());
+    }
+
+    private void checkRoom(Plan plan, NodeCommands commands) throws IOException {
+        var kibibytes = new AtomicLong();
+        onAll(
+                plan,
+                SNAPSHOTS_AT_ONCE,
+                node -> {
+                    for (String line : commands.size(plan, node)) {
+                        Shell.run("measuring the snapshots of node " + node.address(), line)
+                                .stream()
+                                .filter(it -> it.matches("\\d{1,18}"))
+                                .forEach(it -> kibibytes.addAndGet(Long.parseLong(it)));
+                    }
+                });
+        long room = Files.getFileStore(directory).getUsableSpace();
+        if (kibibytes.get() > room >> 10) {
+            throw new BackupException(
+                    "the backup needs %d MiB, and the disk of %s has room for %d",
+                    Math.ceilDiv(kibibytes.get(), 1024), directory, room >> 20);
+        }
+    }
+
+    private void copy(Plan plan, NodeCommands commands) throws IOException {
+        onAll(
+                plan,
+                COPIES_AT_ONCE,
+                node -> {
+                    progress.step("copying from " + node.address());
+                    for (String line : commands.copy(plan, node, directory)) {
+                        run("the copy", node, line);
+                    }
+                });
+    }
+
+    private Instant finish(BackupFiles files, Plan plan, DeletionsMeanwhile deletions)
+            throws IOException {
+        progress.step("checking the copies");
+        Manifest manifest = Manifest.of(plan, files.checkPresence(), deletions);
+        files.checkDuration();
+        files.checkContents(progress.counting("checked", manifest.octets()));
+        files.sync();
+        manifest.writeTo(directory);
+        return plan.begun();
+    }
+
+    private void clear(Plan plan, NodeCommands commands) throws IOException {
+        onAll(
+                plan,
+                SNAPSHOTS_AT_ONCE,
+                node -> {
+                    try {
+                        run("deleting the snapshots", node, commands.clear(plan, node));
+                    } catch (BackupException e) {
+                        progress.step(
+                                e.getMessage() + "; the node deletes them itself after a week");
+                    }
+                });
+    }
+
+    private static void run(String what, Member node, String line)
+            throws IOException, InterruptedException {
+        var _ = Shell.run(what + " of node " + node.address(), line);
+    }
+
+    private interface NodeJob {
+        void on(Member node) throws IOException, InterruptedException;
+    }
+
+    private static void onAll(Plan plan, int atOnce, NodeJob job) throws IOException {
+        Concurrently.run(
+                plan.nodes().stream().<Concurrently.Job>map(node -> () -> job.on(node)).toList(),
+                atOnce);
+    }
+}

@@ -1,0 +1,187 @@
+package io.culver.standalone.backup;
+
+import io.culver.file.PrivateFiles;
+import io.culver.mailbox.restore.RestoredStore;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.model.LoginName;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+
+/**
+ * Loads a backup into a keyspace that Culver has never used. No service can use the keyspace before
+ * the end, and after a failure the restore can be repeated.
+ */
+public final class ClusterRestore {
+    /** SSTables that one run of the loader opens: it keeps a summary of each in memory. */
+    private static final int SSTABLES_AT_ONCE = 500;
+
+    private static final int LOADERS = 4;
+
+    private final CassandraConfig config;
+    private final Path directory;
+    private final String loader;
+    private final Progress progress;
+
+    /**
+     * The outcome.
+     *
+     * @param begun every change that was acknowledged before this time is restored
+     * @param cut the accounts whose logs were cut at a gap
+     * @param damaged the accounts that cannot be opened
+     */
+    public record Result(Instant begun, long accounts, long cut, long damaged) {}
+
+    /**
+     * Changes nothing yet.
+     *
+     * @param loader the program {@code sstableloader} with its options, as a line of the shell
+     */
+    public ClusterRestore(
+            CassandraConfig config, Path directory, String loader, Progress progress) {
+        this.config = config;
+        this.directory = directory;
+        this.loader = loader;
+        this.progress = progress;
+    }
+
+    /**
+     * Checks everything before it changes anything.
+     *
+     * @param cluster the name of the backup's cluster, if it is not that of this one
+     */
+    public Result run(Optional<String> cluster) throws IOException, InterruptedException {
+        Manifest manifest = Manifest.of(directory);
+        Plan plan = manifest.plan();
+        BackupFiles files = BackupFiles.of(manifest, directory);
+        checkCluster(manifest, cluster);
+        var _ = Shell.run("trying the loader, which --loader names,", loader + " --help");
+        progress.step("checking the backup");
+        files.checkContents(progress.counting("checked", manifest.octets()));
+        checkCluster(manifest, cluster); // that may have taken hours
+
+        CassandraStore.Restoring target = CassandraStore.openToRestore(config, plan.id());
+        var count = new Count();
+        try (Store store = target.store();
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            load(plan, files);
+            progress.step("checking the logs of all accounts");
+            new RestoredStore(store, store.accounts(), target.rows(), plan.begun(), threads)
+                    .repairAll(manifest.deletions(), count);
+        }
+        try (var survey = new ClusterSurvey(config)) {
+            survey.finishRestore(plan.id());
+        }
+        return new Result(plan.begun(), count.accounts, count.cut, count.damaged);
+    }
+
+    private void checkCluster(Manifest manifest, Optional<String> expected) {
+        Plan plan = manifest.plan();
+        try (var cluster = new ClusterSurvey(config)) {
+            var _ = cluster.members(); // all are up
+            manifest.requireCluster(cluster.name(), expected);
+            Optional<UUID> restoring = cluster.restoring();
+            if (restoring.filter(it -> !it.equals(plan.id())).isPresent()) {
+                throw new BackupException(
+                        "keyspace %s has parts of another backup: finish that restore, or drop the keyspace",
+                        config.keyspace());
+            }
+            if (restoring.isEmpty() && !cluster.schemaVersions().isEmpty()) {
+                throw new BackupException(
+                        "keyspace %s is in use, or Culver has used it: set culver.cassandra.keyspace to a new one",
+                        config.keyspace());
+            }
+            if (!cluster.partitioner().equals(plan.partitioner())) {
+                throw new BackupException(
+                        "the backup needs a cluster with the partitioner %s", plan.partitioner());
+            }
+            if (cluster.now()
+                    .isBefore(plan.begun())) { // new rows would lose against the restored ones
+                throw new BackupException(
+                        "Cassandra's clock shows %s, and the backup is of %s: set the clock",
+                        cluster.now(), plan.begun());
+            }
+        }
+    }
+
+    private void load(Plan plan, BackupFiles files) throws IOException {
+        Path links = Files.createTempDirectory("culver-restore-");
+        try {
+            List<Concurrently.Job> jobs = new ArrayList<>();
+            for (String table : plan.loadedTables()) {
+                List<List<List<Path>>> parts =
+                        files.sstables(table).stream()
+                                .gather(Gatherers.windowFixed(SSTABLES_AT_ONCE))
+                                .toList();
+                for (int i = 0; i < parts.size(); i++) {
+                    List<List<Path>> part = parts.get(i);
+                    Path place =
+                            links.resolve(Integer.toString(jobs.size()))
+                                    .resolve(config.keyspace())
+                                    .resolve(table);
+                    String what =
+                            parts.size() == 1
+                                    ? "loading " + table
+                                    : "loading %s, part %d of %d"
+                                            .formatted(table, i + 1, parts.size());
+                    jobs.add(() -> load(what, part, place));
+                }
+            }
+            Concurrently.run(jobs, LOADERS);
+        } finally {
+            PrivateFiles.deleteDirectory(links);
+        }
+    }
+
+    private void load(String what, List<List<Path>> sstables, Path place)
+            throws IOException, InterruptedException {
+        progress.step(what);
+        BackupFiles.link(sstables, place);
+        String hosts =
+                config.contactPoints().stream()
+                        .map(InetSocketAddress::getHostString)
+                        .collect(Collectors.joining(","));
+        var _ =
+                Shell.run(
+                        what,
+                        "%s --no-progress --nodes %s --port %d %s"
+                                .formatted(
+                                        loader,
+                                        Shell.quote(hosts),
+                                        config.contactPoints().getFirst().getPort(),
+                                        Shell.quote(place)));
+        PrivateFiles.deleteDirectory(place);
+    }
+
+    private final class Count implements RestoredStore.Listener {
+        private long accounts;
+        private long cut;
+        private long damaged;
+
+        @Override
+        public void restored(LoginName login, boolean isCut) {
+            accounts++;
+            cut += isCut ? 1 : 0;
+            progress.meanwhile(accounts + " accounts");
+        }
+
+        @Override
+        public void damaged(LoginName login, String cause) {
+            damaged++;
+            progress.step("account %s is damaged: %s".formatted(login, cause));
+        }
+    }
+}

@@ -1,0 +1,21 @@
+package io.culver.standalone.backup;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
+
+/** Where backups and restores say what they do. Called by several threads. */
+public interface Progress {
+    /** A line that is always shown. */
+    void step(String line);
+
+    /** A line that is shown now and then. */
+    void meanwhile(String line);
+
+    /** Reports the octets that it receives as a part of all. */
+    default LongConsumer counting(String what, long all) {
+        var sum = new AtomicLong();
+        return octets ->
+                meanwhile(
+                        "%s: %d of %d MiB".formatted(what, sum.addAndGet(octets) >> 20, all >> 20));
+    }
+}

@@ -1,0 +1,60 @@
+package io.culver.standalone.backup;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Runs lines of the shell on this machine. */
+final class Shell {
+    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+
+    /** Lines of its output that the failure of a program is reported with. */
+    private static final int REPORTED_LINES = 3;
+
+    private static final int KEPT_LINES = 200;
+
+    private Shell() {}
+
+    /** The text as one word of the shell. */
+    static String quote(Object text) {
+        String word = text.toString();
+        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    /**
+     * Runs a line, and returns the last lines that it printed.
+     *
+     * @param what names the line if it fails; the line itself may have a password
+     */
+    static List<String> run(String what, String line) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
+        try (BufferedReader output = process.inputReader()) {
+            process.getOutputStream().close();
+            Deque<String> last = new ArrayDeque<>();
+            output.lines()
+                    .filter(it -> !it.isBlank() && !it.startsWith("\t"))
+                    .forEach(it -> {
+                        last.add(it.strip());
+                        if (last.size() > KEPT_LINES) {
+                            last.removeFirst();
+                        }
+                    });
+            List<String> lines = List.copyOf(last);
+            if (process.waitFor() != 0) {
+                throw new BackupException(
+                        "%s failed: %s",
+                        what,
+                        String.join(
+                                "; ",
+                                lines.subList(
+                                        Math.max(0, lines.size() - REPORTED_LINES), lines.size())));
+            }
+            return lines;
+        } finally {
+            process.destroy();
+        }
+    }
+}

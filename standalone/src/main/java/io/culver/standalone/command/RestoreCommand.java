@@ -1,0 +1,65 @@
+package io.culver.standalone.command;
+
+import io.culver.standalone.backup.ClusterRestore;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code culver restore}. */
+@Command(
+        name = "restore",
+        description = {
+            "Loads a cluster's backup into a keyspace that Culver has never used.",
+            "Run it again after a failure. The exit code is 1 if accounts are damaged."
+        })
+public final class RestoreCommand implements Callable<Integer> {
+    @Mixin private ClusterOption cluster = new ClusterOption();
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "DIR", description = "The directory that 'culver backup' has written.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = "--loader",
+            paramLabel = "COMMAND",
+            description =
+                    "Cassandra's sstableloader on this machine, with its options for passwords and TLS (default: ${DEFAULT-VALUE}).")
+    private String loader = "sstableloader";
+
+    @Option(
+            names = "--from-cluster",
+            paramLabel = "NAME",
+            description = "The name of the backup's Cassandra cluster, if this one has another.")
+    private @Nullable String origin;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        var progress = new BackupProgress(spec.commandLine().getErr());
+        ClusterRestore.Result result =
+                new ClusterRestore(cluster.require(), directory, loader, progress)
+                        .run(Optional.ofNullable(origin));
+        PrintWriter out = spec.commandLine().getOut();
+        out.println(
+                "accounts restored with %s: %d"
+                        .formatted(BackupProgress.allBefore(result.begun()), result.accounts()));
+        if (result.cut() > 0) {
+            out.println("logs cut at a gap after that time: " + result.cut());
+        }
+        if (result.damaged() > 0) {
+            out.println("damaged accounts: " + result.damaged());
+        }
+        out.println(
+                "start a mailbox node, and run 'culver account verify --all --content' and 'culver account resync --all'");
+        out.flush();
+        return result.damaged() == 0 ? 0 : 1;
+    }
+}

@@ -1,0 +1,227 @@
+package io.culver.standalone.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.file.PrivateFiles;
+import io.culver.mailbox.restore.DeletionsMeanwhile;
+import io.culver.storage.cassandra.ClusterSurvey.Member;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A backup that is not whole never looks whole. The nodes are directories with files of the names
+ * that Cassandra uses, and are copied by the real commands.
+ */
+class BackupFilesTest {
+    private static final List<String> TABLES =
+            List.of("login", "account_log", "account_object", "blob_chunk", "message_meta");
+    private static final Instant BEGUN = Instant.parse("2026-12-01T02:00:00Z");
+    private static final String DATA = "nb-7-big-Data.db";
+    private static final Progress SILENT =
+            new Progress() {
+                @Override
+                public void step(String line) {}
+
+                @Override
+                public void meanwhile(String line) {}
+            };
+
+    @TempDir private Path folder;
+
+    @SuppressWarnings("NullAway.Init") // takeSnapshots comes first
+    private Plan plan;
+
+    private Path backup() {
+        return folder.resolve("it's a backup");
+    }
+
+    /** The second node has two data directories. */
+    @BeforeEach
+    void takeSnapshots() throws IOException {
+        List<Member> nodes =
+                List.of(
+                        new Member(UUID.randomUUID(), "10.0.0.1", List.of(folder + "/one")),
+                        new Member(
+                                UUID.randomUUID(),
+                                "10.0.0.2",
+                                List.of(folder + "/two a", folder + "/two b")));
+        plan =
+                new Plan(
+                        UUID.randomUUID(),
+                        "mail",
+                        "Murmur3",
+                        "culver",
+                        BEGUN.toEpochMilli(),
+                        List.of(1, 1001),
+                        TABLES.stream().collect(Collectors.toMap(it -> it, _ -> UUID.randomUUID())),
+                        nodes);
+        for (String table : TABLES) {
+            Instant time = BEGUN.plusSeconds(10L * Plan.step(table));
+            snapshot("one", table, time);
+            snapshot(table.equals("login") ? "two a" : "two b", table, time.plusSeconds(1));
+        }
+    }
+
+    private Path snapshot(String node, String table, Instant time) throws IOException {
+        Path place =
+                Files.createDirectories(folder.resolve(node + "/culver/" + plan.snapshot(table)));
+        var crc = new CRC32();
+        crc.update(node.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(place.resolve(DATA), node);
+        Files.writeString(place.resolve("nb-7-big-Digest.crc32"), Long.toString(crc.getValue()));
+        Files.writeString(place.resolve("nb-7-big-Filter.db"), "filter");
+        Files.writeString(
+                place.resolve("nb-7-big-TOC.txt"), "Data.db\nDigest.crc32\nFilter.db\nTOC.txt\n");
+        Files.writeString(
+                place.resolve("manifest.json"),
+                "{\"files\": [\"%s\"], \"created_at\": \"%s\"}".formatted(DATA, time));
+        return place;
+    }
+
+    private BackupFiles copy() throws IOException, InterruptedException {
+        PrivateFiles.deleteDirectory(backup());
+        for (Member node : plan.nodes()) {
+            Files.createDirectories(backup().resolve(node.address()));
+            for (String line :
+                    new NodeCommands("NODE={} sh -c", "nodetool").copy(plan, node, backup())) {
+                var _ = Shell.run("the copy", line);
+            }
+        }
+        return new BackupFiles(plan, backup());
+    }
+
+    private void finish() throws IOException, InterruptedException {
+        Manifest.of(plan, copy().checkPresence(), new DeletionsMeanwhile(Set.of(), List.of()))
+                .writeTo(backup());
+    }
+
+    private Path file(String table, String name) {
+        return backup().resolve("10.0.0.2").resolve(plan.snapshot(table)).resolve(name);
+    }
+
+    private void assertRefused(String cause) {
+        assertRefused(cause, () -> ClusterBackup.check(backup(), SILENT));
+    }
+
+    private static void assertRefused(String cause, Executable step) {
+        String message = String.valueOf(assertThrows(BackupException.class, step).getMessage());
+        assertTrue(message.contains(cause), message);
+    }
+
+    @Test
+    void aBackupIsWholeOnlyOnceItIsFinished() throws Exception {
+        BackupFiles files = copy();
+        files.checkOrder();
+        files.checkDuration();
+        assertRefused("is no finished backup");
+        finish();
+        assertEquals(BEGUN, ClusterBackup.check(backup(), SILENT));
+    }
+
+    @Test
+    void everyFileThatIsMissingOrChangedIsNoticed() throws Exception {
+        finish();
+        List<Path> all;
+        try (Stream<Path> files = Files.walk(backup().resolve("10.0.0.2"))) {
+            all = files.filter(Files::isRegularFile).toList();
+        }
+        assertEquals(5 * TABLES.size() + 1, all.size());
+        for (Path file : all) {
+            byte[] sound = Files.readAllBytes(file);
+            Files.delete(file);
+            assertRefused("the backup lacks");
+            Files.write(file, Arrays.copyOf(sound, sound.length - 2));
+            assertRefused("10.0.0.2");
+            byte[] flipped = sound.clone();
+            flipped[3] ^= 1;
+            Files.write(file, flipped);
+            assertRefused("10.0.0.2");
+            Files.write(file, sound);
+        }
+    }
+
+    @Test
+    void aMissingTableOrNodeIsNamed() throws Exception {
+        finish();
+        PrivateFiles.deleteDirectory(file("blob_chunk", ""));
+        assertRefused("lacks table blob_chunk of node 10.0.0.2");
+        PrivateFiles.deleteDirectory(backup().resolve("10.0.0.2"));
+        assertRefused("lacks node 10.0.0.2");
+    }
+
+    @Test
+    void damageOnTheNodeIsNoticed() throws Exception {
+        Path place = snapshot("one", "login", BEGUN);
+        Files.writeString(place.resolve(DATA), "owe");
+        finish();
+        assertRefused("run nodetool verify on node 10.0.0.1");
+        Files.delete(place.resolve("nb-7-big-Filter.db"));
+        assertRefused("nb-7-big-Filter.db", this::finish);
+    }
+
+    @Test
+    void oneNodeDoesNotPassForTwo() throws Exception {
+        var _ = copy();
+        var _ =
+                Shell.run(
+                        "copying",
+                        "cd %s; rm -r 10.0.0.2; cp -r 10.0.0.1 10.0.0.2"
+                                .formatted(Shell.quote(backup())));
+        assertRefused(
+                "are of the same node", () -> new BackupFiles(plan, backup()).checkPresence());
+    }
+
+    @Test
+    void snapshotsMustBeInOrderAndInTime() throws Exception {
+        snapshot("one", "account_log", BEGUN.plusSeconds(31));
+        assertRefused("step 3 began before step 2", copy()::checkOrder);
+        snapshot("one", "message_meta", BEGUN.plus(Duration.ofMinutes(26)));
+        assertRefused("26 minutes after the backup began", copy()::checkDuration);
+    }
+
+    @Test
+    void aBackupOfANewerVersionOrAnotherClusterIsRefused() throws Exception {
+        finish();
+        Manifest manifest = Manifest.of(backup());
+        assertRefused(
+                "give --from-cluster 'mail'",
+                () -> manifest.requireCluster("test", Optional.empty()));
+        manifest.requireCluster("test", Optional.of("mail"));
+        Path file = backup().resolve("backup.json");
+        String json = Files.readString(file);
+        Files.writeString(file, json.replace("[ 1, 1001 ]", "[ 1, 1001, 1999 ]"));
+        assertRefused("newer version");
+        Files.writeString(file, "{\"format\": 2}");
+        assertRefused("newer version");
+        Files.writeString(file, json.substring(0, json.length() / 2));
+        assertRefused("backup.json is damaged");
+    }
+
+    @Test
+    void sstablesOfAllNodesGetNamesOfTheirOwn() throws Exception {
+        Path links = folder.resolve("links");
+        BackupFiles.link(copy().sstables("login"), links);
+        assertEquals("one", Files.readString(links.resolve("nb-1-big-Data.db")));
+        assertEquals("two a", Files.readString(links.resolve("nb-2-big-Data.db")));
+        assertFalse(Files.isSymbolicLink(links.resolve("nb-2-big-TOC.txt")));
+    }
+}

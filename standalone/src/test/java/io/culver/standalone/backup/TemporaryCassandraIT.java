@@ -1,0 +1,73 @@
+package io.culver.standalone.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.storage.cassandra.ClusterSurvey;
+import io.culver.testkit.cassandra.OperatorPrograms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Other users of the machine cannot read the mail of a backup while an account is packed. */
+@Tag("proof")
+class TemporaryCassandraIT {
+    @TempDir private Path folder;
+
+    @Test
+    void bothPortsNeedTheCertificate() throws Exception {
+        var programs = new OperatorPrograms(folder);
+        var program = new CassandraProgram(programs.install(), programs.bin() + "/java");
+        Path directory;
+        try (var node =
+                new TemporaryCassandra(program, "org.apache.cassandra.dht.Murmur3Partitioner")) {
+            node.start();
+            try (var survey = new ClusterSurvey(node.config())) {
+                assertEquals("culver-backup", survey.name());
+            }
+            directory = node.directory("login", UUID.randomUUID()).resolve("../../..").normalize();
+            assertEquals(
+                    "rwx------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(directory)));
+            var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(
+                    KeyStore.getInstance(
+                            directory.resolve("keys.p12").toFile(),
+                            OwnCertificate.PASSWORD.toCharArray()));
+            SSLContext stranger = SSLContext.getInstance("TLS");
+            stranger.init(null, trust.getTrustManagers(), null);
+            List<Integer> ports =
+                    Pattern.compile("_port: (\\d+)")
+                            .matcher(Files.readString(directory.resolve("cassandra.yaml")))
+                            .results()
+                            .map(it -> Integer.valueOf(it.group(1)))
+                            .toList();
+            assertEquals(2, ports.size());
+            for (int port : ports) {
+                shakeHands(node.config().access().tls().orElseThrow().get(), port);
+                assertThrows(IOException.class, () -> shakeHands(stranger, port));
+            }
+        }
+        assertFalse(Files.exists(directory));
+    }
+
+    /** In TLS 1.2, the client learns during the handshake that it is refused. */
+    private static void shakeHands(SSLContext context, int port) throws IOException {
+        try (var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.setEnabledProtocols(new String[] {"TLSv1.2"});
+            socket.startHandshake();
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package io.culver.storage.cassandra;
+
+import com.datastax.oss.driver.api.core.AllNodesFailedException;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.DriverTimeoutException;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import io.culver.storage.UnusableStoreException;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads what a backup and a restore must know of a cluster, without creating the keyspace. All
+ * methods fail with {@link UnusableStoreException} if Cassandra does not answer.
+ */
+public final class ClusterSurvey implements AutoCloseable {
+    private static final String LOCAL =
+            """
+            SELECT cluster_name, partitioner, toTimestamp(now()) AS time FROM system.local
+            """;
+    private static final String DIRECTORIES =
+            """
+            SELECT value FROM system_views.settings WHERE name = 'data_file_directories'
+            """;
+    private static final String TABLES =
+            """
+            SELECT table_name, id FROM system_schema.tables WHERE keyspace_name = ?
+            """;
+    private static final String VERSIONS = "schema_version";
+
+    private final CassandraConfig config;
+    private final CqlSession session;
+    private final SchemaVersionTable versions;
+
+    /** Connects, and fails as {@link CassandraCluster#open}. */
+    public ClusterSurvey(CassandraConfig config) {
+        this.config = config;
+        session = new Connector(config).connectToChangeTheSchema();
+        versions = new SchemaVersionTable(session, new Keyspace(config.keyspace()));
+    }
+
+    /**
+     * A node of the data centre.
+     *
+     * @param address by which other nodes know it
+     * @param directories its {@code data_file_directories}
+     */
+    public record Member(UUID id, String address, List<String> directories) {
+        public Member {
+            directories = List.copyOf(directories);
+        }
+    }
+
+    /** Whether this version of Culver knows a number of {@link #schemaVersions}. */
+    public static boolean isKnown(int schemaVersion) {
+        return SchemaMigrator.isKnown(schemaVersion);
+    }
+
+    public String name() {
+        return Columns.text(local(), "cluster_name");
+    }
+
+    /** The name of the partitioner's class. */
+    public String partitioner() {
+        return Columns.text(local(), "partitioner");
+    }
+
+    /** The time by a node's clock. */
+    public Instant now() {
+        return Columns.instant(local(), "time");
+    }
+
+    private Row local() {
+        return read(() -> Objects.requireNonNull(session.execute(LOCAL).one()));
+    }
+
+    /** All nodes of the data centre, by address. Fails, and names the node, if one is down. */
+    public List<Member> members() {
+        return nodes().map(this::member).sorted(Comparator.comparing(Member::address)).toList();
+    }
+
+    /** The ids of all nodes of the data centre, up or down. */
+    public Set<UUID> memberIds() {
+        return nodes().map(ClusterSurvey::id).collect(Collectors.toSet());
+    }
+
+    private Stream<Node> nodes() {
+        return session.getMetadata().getNodes().values().stream()
+                .filter(it -> config.localDatacenter().equals(it.getDatacenter()));
+    }
+
+    private static UUID id(Node node) {
+        return Objects.requireNonNull(node.getHostId());
+    }
+
+    private Member member(Node node) {
+        String address =
+                node.getBroadcastAddress()
+                        .map(InetSocketAddress::getAddress)
+                        .orElseThrow()
+                        .getHostAddress();
+        try {
+            Row row = session.execute(SimpleStatement.newInstance(DIRECTORIES).setNode(node)).one();
+            return new Member(
+                    id(node), address, paths(Columns.text(Objects.requireNonNull(row), "value")));
+        } catch (AllNodesFailedException | DriverTimeoutException e) {
+            throw new UnusableStoreException(
+                    "Cassandra node %s is down: start it, or remove it from the cluster"
+                            .formatted(address),
+                    e);
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
+    }
+
+    /** Versions of Cassandra write a list as {@code [a, b]} or as {@code ["a","b"]}. */
+    static List<String> paths(String list) {
+        return Stream.of(list.replaceAll("^\\[|]$", "").split(",", -1))
+                .map(it -> it.strip().replaceAll("^\"|\"$", ""))
+                .toList();
+    }
+
+    /** The ids of the keyspace's tables, by name; none if there is no such keyspace. */
+    public Map<String, UUID> tables() {
+        Map<String, UUID> tables = new TreeMap<>();
+        for (Row row : read(() -> session.execute(TABLES, config.keyspace()).all())) {
+            tables.put(Columns.text(row, "table_name"), Columns.uuid(row, "id"));
+        }
+        return tables;
+    }
+
+    /** The versions that the keyspace has recorded; none if Culver has never used it. */
+    public List<Integer> schemaVersions() {
+        return tables().containsKey(VERSIONS) ? read(versions::list) : List.of();
+    }
+
+    /** The backup whose restore into the keyspace has begun and not ended. */
+    public Optional<UUID> restoring() {
+        return tables().containsKey(VERSIONS)
+                ? read(() -> versions.find(SchemaMigrator.RESTORING))
+                        .map(SchemaVersionTable.Work::runner)
+                : Optional.empty();
+    }
+
+    /** Lets other processes use the keyspace into which this backup was restored. */
+    public void finishRestore(UUID backup) {
+        try {
+            versions.delete(SchemaMigrator.RESTORING, backup);
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
+    }
+
+    private <T> T read(Supplier<T> statement) {
+        try {
+            return statement.get();
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
+    }
+
+    @Override
+    public void close() {
+        session.close();
+    }
+}
