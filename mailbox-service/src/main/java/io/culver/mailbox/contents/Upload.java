@@ -100,13 +100,19 @@ public final class Upload {
             EmailId email, ContentWriter content, Flags flags, InternalDate internalDate) {}
 
     /**
-     * Announces how many messages follow, so that they get consecutive email ids, whatever else is
-     * uploaded meanwhile. Such messages are read faster. Fails with {@code LIMIT} for too many.
+     * Announces how many messages of an import follow, so that they get consecutive email ids,
+     * whatever else is uploaded meanwhile. Such messages are read faster. Fails with {@code LIMIT}
+     * for too many.
      */
     public void expect(int count) {
         if (count > MailboxLimits.APPEND_MESSAGES) {
             throw MailboxLimit.APPEND_MESSAGES.refusal();
         }
+        groups.markAsImport();
+        takeEmailIds(count);
+    }
+
+    private void takeEmailIds(int count) {
         // The owner is not kept: a slow upload would hold an evicted account on the heap.
         long first = services.owners.owner(account).newEmailIds(count).value();
         emails = LongStream.range(first, first + count).iterator();
@@ -124,7 +130,7 @@ public final class Upload {
             throw MailboxLimit.APPEND_MESSAGES.refusal();
         }
         if (!emails.hasNext()) {
-            expect(1);
+            takeEmailIds(1);
         }
         var email = new EmailId(emails.nextLong());
         var blob = ContentBlob.of(account, email);

@@ -14,6 +14,7 @@ public final class ContentGroups {
     private final PendingWrites writes;
     private final List<NewContent> group = new ArrayList<>();
     private long octets;
+    private boolean isImport;
 
     public ContentGroups(MessageStore store, AccountId account, PendingWrites writes) {
         this.store = store;
@@ -33,6 +34,11 @@ public final class ContentGroups {
         octets += content.meta().size().octets();
     }
 
+    /** Says that the contents are those of an import. */
+    public void markAsImport() {
+        isImport = true;
+    }
+
     /** Writes the last group in this thread. */
     public void finish() {
         if (!group.isEmpty()) {
@@ -44,8 +50,9 @@ public final class ContentGroups {
         List<NewContent> all = List.copyOf(group);
         group.clear();
         octets = 0;
+        boolean isOld = isImport;
         return all.size() == 1
                 ? () -> store.put(account, all.getFirst())
-                : () -> store.putAll(account, all);
+                : () -> store.putAll(account, all, isOld);
     }
 }

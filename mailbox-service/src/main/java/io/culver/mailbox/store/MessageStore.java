@@ -50,8 +50,10 @@ public interface MessageStore {
     /**
      * Stores contents that have no meta yet, in as few writes as possible. Durable as those of
      * {@link #put(AccountId, NewContent)}; after a failure, any of them may be stored.
+     *
+     * @param isImport whether they are old mail, which nobody reads soon
      */
-    default void putAll(AccountId account, List<NewContent> contents) {
+    default void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
         contents.forEach(it -> put(account, it));
     }
 

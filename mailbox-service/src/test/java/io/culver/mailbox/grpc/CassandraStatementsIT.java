@@ -206,6 +206,27 @@ class CassandraStatementsIT {
                 }));
     }
 
+    @Test
+    void messagesOfOneAppendAreReadFromMemory() throws Throwable {
+        var _ = running.append("Drafts", RunningService.mail("four"), RunningService.mail("five"));
+        var all =
+                FetchRequest.newBuilder()
+                        .setAccountId(running.account)
+                        .setMailboxId(idOf("Drafts"))
+                        .setUids(ALL);
+        long email =
+                RowCodec.decode(running.messages().fetch(all.build()).next().getRows())
+                        .getLast()
+                        .email()
+                        .value();
+        assertEquals(
+                List.of(),
+                STATEMENTS.of(() -> {
+                    assertEquals("five", subject(email));
+                    assertEquals(RunningService.mail("five").length, read(email).size());
+                }));
+    }
+
     private static String subject(long email) {
         var request = DescribeRequest.newBuilder().setAccountId(running.account).addEmailIds(email);
         DescribeResponse answer = running.messages().describe(request.build()).next();

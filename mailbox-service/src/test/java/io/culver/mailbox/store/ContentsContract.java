@@ -59,7 +59,8 @@ public abstract class ContentsContract {
                         account,
                         IntStream.range(500, 520)
                                 .mapToObj(id -> write(new EmailId(id), id == 510 ? 40_000 : id))
-                                .toList());
+                                .toList(),
+                        false);
     }
 
     /** As an upload does. */

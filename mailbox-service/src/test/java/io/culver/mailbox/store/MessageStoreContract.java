@@ -163,7 +163,8 @@ public abstract class MessageStoreContract {
                                 .map(it ->
                                         new NewContent(
                                                 it.getKey(), it.getValue(), Optional.empty()))
-                                .toList());
+                                .toList(),
+                        false);
         return all;
     }
 

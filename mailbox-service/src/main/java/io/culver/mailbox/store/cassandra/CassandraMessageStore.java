@@ -79,14 +79,16 @@ final class CassandraMessageStore implements MessageStore {
         recent.add(new Key(account, id), Octets.wrap(sealed));
     }
 
-    /** One mutation for each partition. Not cached: an import would displace what is read soon. */
+    /** One mutation for each partition. An import is not cached: it would displace new mail. */
     @Override
-    public void putAll(AccountId account, List<NewContent> contents) {
+    public void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
+        Map<Key, Octets> sealedMetas = new HashMap<>();
         Map<Long, List<BoundStatement>> buckets = new HashMap<>();
         for (NewContent content : contents) {
             EmailId id = content.email();
             byte[] sealed = StoredMeta.seal(account, id, content.meta());
             Octets keys = SortKeysCodec.encode(account, id, content.meta());
+            sealedMetas.put(new Key(account, id), Octets.wrap(sealed));
             var rows = buckets.computeIfAbsent(MessageMetaTable.bucket(id), _ -> new ArrayList<>());
             rows.add(
                     content.chunk()
@@ -95,6 +97,11 @@ final class CassandraMessageStore implements MessageStore {
             rows.add(sortKeys.insertion(account, id, keys));
         }
         var _ = client.all(buckets.values().stream().map(CqlClient::together).toList());
+        if (!isImport) {
+            sealedMetas.forEach(recent::add);
+            contents.forEach(
+                    it -> it.chunk().ifPresent(chunk -> blobs.written(it.meta().blob(), chunk)));
+        }
     }
 
     @Override

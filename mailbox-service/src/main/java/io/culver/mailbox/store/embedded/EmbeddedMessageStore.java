@@ -86,7 +86,7 @@ final class EmbeddedMessageStore implements MessageStore {
     }
 
     @Override
-    public void putAll(AccountId account, List<NewContent> contents) {
+    public void putAll(AccountId account, List<NewContent> contents, boolean isImport) {
         if (contents.size() <= CARRIED) {
             contents.forEach(it -> put(account, it));
         } else {

@@ -112,7 +112,7 @@ class StoreFormatsTest {
             contents.put(email, new Blob(blob, new DataSize(octets.length)));
         }
         store.messages().put(account, added.removeFirst());
-        store.messages().putAll(account, added);
+        store.messages().putAll(account, added, false);
     }
 
     private static byte[] octets(EmailId email) {
