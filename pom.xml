@@ -21,6 +21,7 @@
     <module>proto</module>
     <module>sieve</module>
     <module>testkit/cassandra</module>
+    <module>testkit/s3proxy</module>
     <module>testkit</module>
     <module>storage</module>
     <module>accounts</module>
@@ -52,6 +53,7 @@
     <angus-mail.version>2.0.5</angus-mail.version>
     <archunit.version>1.5.0</archunit.version>
     <asm.version>9.8</asm.version>
+    <aws-sdk.version>2.59.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <cassandra-driver.version>4.19.3</cassandra-driver.version>
@@ -110,6 +112,11 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-testkit-cassandra</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-testkit-s3proxy</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -497,6 +504,31 @@
         <groupId>org.roaringbitmap</groupId>
         <artifactId>RoaringBitmap</artifactId>
         <version>${roaringbitmap.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>s3</artifactId>
+        <version>${aws-sdk.version}</version>
+        <!-- The JDK's HTTP client is used instead. -->
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache5-client</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>url-connection-client</artifactId>
+        <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
         <groupId>org.rocksdb</groupId>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>culver-storage</artifactId>
-  <description>What accounts and mail both need of Cassandra and RocksDB.</description>
+  <description>What accounts and mail need of Cassandra, RocksDB and object storage.</description>
 
   <dependencies>
     <dependency>
@@ -43,6 +43,14 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>url-connection-client</artifactId>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>culver-testkit</artifactId>
-  <description>What the tests of all modules share: a scripted IMAP client, transcripts, fuzzing, Cassandra nodes.</description>
+  <description>What the tests of all modules share: a scripted IMAP client, transcripts, fuzzing, Cassandra nodes, S3 servers.</description>
 
   <dependencies>
     <dependency>
@@ -19,6 +19,10 @@
     <dependency>
       <groupId>io.culver</groupId>
       <artifactId>culver-testkit-cassandra</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-testkit-s3proxy</artifactId>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -277,6 +277,57 @@ culver:
     # downloaded faster, and earlier versions refuse the store.
     upgrade-format: false
 
+  # Old mail in object storage; for the roles all and mailbox. Off without an endpoint.
+  objects:
+    # The URL of the S3 server, and a bucket that exists there and that nobody else writes.
+    endpoint: ""
+    bucket: ""
+    # Part of each request's signature. Servers other than AWS mostly take this one.
+    region: us-east-1
+    # The credentials, or files with them. The files are read again for each request.
+    access-key: ""
+    secret-key: ""
+    access-key-file: ""
+    secret-key-file: ""
+    # A PEM file with the certificates that have signed the server's. Empty: those of the JDK.
+    authority: ""
+    # Whether the bucket's name is in the path of requests instead of their host name.
+    path-style: true
+    # Another bucket that gets the same mail, with the same keys as above.
+    second:
+      endpoint: ""
+      bucket: ""
+      region: us-east-1
+      access-key: ""
+      secret-key: ""
+      access-key-file: ""
+      secret-key-file: ""
+      authority: ""
+      path-style: true
+    # Whether the store's own copy of moved mail is deleted. Earlier versions then refuse the store.
+    delete-rows: false
+    # Whether one bucket is enough for that.
+    single-copy: false
+    # A file with keys that encrypt the keys of accounts, like credential-keys. If it is lost, so is
+    # the mail in the bucket.
+    keys: ""
+    # What a node writes and reads back in a second; a message counts as at least 32 KiB.
+    mebibytes-per-second: 64
+    # The age of mail that moves.
+    after: 7d
+    # From writing an object until it is read back. Some servers lose young objects.
+    settle: 1d
+    # From then until rows are deleted.
+    delete-after: 1h
+    # After which other nodes take over work that a node has begun.
+    abandon: 1h
+    # How long an object stays after it was replaced: for so long, a backup can be restored.
+    keep: 35d
+    # Between two lists of the bucket, which find lost and unused objects.
+    audit: 14d
+    # Between two rounds over the accounts.
+    round: 6h
+
   cassandra:
     # Comma-separated host:port.
     contact-points: 127.0.0.1:9042

@@ -1,8 +1,8 @@
 package io.culver.accounts;
 
-import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.history.Countries;
 import io.culver.model.DataSize;
+import io.culver.storage.codec.SealingKeys;
 
 /**
  * The settings of accounts and logins.

@@ -232,6 +232,7 @@ class ArchitectureTest {
         home("com.nimbusds..", "..oidc..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
+        home("software.amazon..", "..s3..");
         home("io.netty..", "..netty..");
         home("org.apache.lucene..", "io.culver.search..", "io.culver.perf.lucene..");
         home("org.apache.tika..", "io.culver.search.extract.worker..");

@@ -20,8 +20,11 @@ import io.culver.mailbox.grpc.OperationsGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.objects.NodeNeighbours;
+import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.operation.api.Services;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.OrderMessages;
 import io.culver.mailbox.search.SearchMessages;
 import io.culver.mailbox.search.SortKeys;
@@ -37,9 +40,13 @@ import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.DataSize;
+import io.culver.storage.BackupExpiry;
 import io.grpc.BindableService;
 import io.grpc.Context;
+import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 
 /** Creates the objects for mailboxes and messages. */
@@ -55,13 +62,15 @@ final class MailParts {
     private final Streaming streaming;
     private final NewMailNotices notices;
     private final DamagedContents damages;
+    private final Optional<ObjectCommands> objects;
     private final MessagesGrpcService.UseCases messages;
 
     MailParts(
             NodeEnvironment node,
             AccountService accountService,
             AccountOwners owners,
-            TextSearch textSearch) {
+            TextSearch textSearch,
+            IndexCopies indexCopies) {
         this.node = node;
         this.owners = owners;
         store = node.store();
@@ -74,6 +83,18 @@ final class MailParts {
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         damages = new DamagedContents(node.meters());
         messages = messages(textSearch);
+        objects =
+                node.objects()
+                        .map(it ->
+                                it.start(
+                                        new NodeNeighbours(
+                                                owners,
+                                                textSearch,
+                                                indexCopies,
+                                                node.peers(),
+                                                damages),
+                                        accountStore.directory(),
+                                        () -> node.peers().sweepShare().slices()));
     }
 
     private MessagesGrpcService.UseCases messages(TextSearch textSearch) {
@@ -106,18 +127,28 @@ final class MailParts {
                 new ChangesGrpcService(owners, groups, watches, threads));
     }
 
+    /** Returns until when the copy finds its objects, if it needs a bucket. */
+    private Optional<Instant> backUp(Path directory) {
+        Instant begun = node.clock().instant();
+        store.backup().writeTo(directory);
+        Optional<Instant> until = node.objects().flatMap(it -> it.restorableUntil(begun));
+        until.ifPresent(it -> BackupExpiry.write(directory, it));
+        return until;
+    }
+
     List<BindableService> forOperators(DialogueFollowers dialogues) {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, dialogues)),
+                        new Services(accounts, revokedLogins, restoreMail, dialogues, objects),
+                        streaming),
                 new AdministrationGrpcService(
                         accounts,
                         new MailSettings(accounts, owners, node.random()),
                         new VerifyAccount(owners, store, damages),
                         restoreMail,
                         new AccountHistory(owners, groups),
-                        store.backup(),
+                        this::backUp,
                         streaming,
                         threads),
                 new AccountMovesGrpcService(

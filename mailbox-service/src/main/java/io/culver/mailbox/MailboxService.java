@@ -3,7 +3,6 @@ package io.culver.mailbox;
 import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.source.IdentitySources;
-import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.DialoguesGrpcService;
 import io.culver.mailbox.grpc.GrantCheck;
@@ -15,7 +14,7 @@ import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.grpc.SweepingGrpcService;
 import io.culver.mailbox.grpc.WorkInterceptor;
 import io.culver.mailbox.handover.AccountsInUse;
-import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.objects.ObjectStorage;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
@@ -43,6 +42,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
@@ -55,6 +55,7 @@ import java.util.random.RandomGenerator;
 public final class MailboxService implements AutoCloseable {
     private final NodeThreads threads = new NodeThreads();
     private final AccountOwners owners;
+    private final Optional<ObjectStorage> objects;
     private final Watches watches;
     private final DialogueFollowers dialogues;
     private final Runnable unfollowPeers;
@@ -105,7 +106,8 @@ public final class MailboxService implements AutoCloseable {
             RandomGenerator random,
             MeterRegistry meters,
             Tracer tracer) {
-        var node = new NodeEnvironment(config, store, peers, threads, clock, random, meters);
+        var node = NodeEnvironment.of(config, store, peers, threads, clock, random, meters);
+        objects = node.objects();
         owners = owners(node, new OwnerMetrics(meters, tracer));
         var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
         Executor background = workload.inBackground(threads.calls());
@@ -114,14 +116,15 @@ public final class MailboxService implements AutoCloseable {
         dialogues = DialogueFollowers.of(new DialogueRules(clock));
         unfollowPeers = peers.follow(dialogues.rules());
         var streaming = new Streaming(threads.calls());
-        var files = new FileChunks(store.blobs(), threads.calls());
-        var indexCopies = new IndexCopies(store.indexManifests(), files, clock, random);
+        IndexCopies indexCopies = node.indexCopies();
         accounts = accounts(node, identities, indexCopies);
-        var mail = new MailParts(node, accounts, owners, textSearch);
+        var mail = new MailParts(node, accounts, owners, textSearch, indexCopies);
         startSweeping(node, indexCopies, background);
         var forNodes = new ArrayList<>(mail.forNodes(watches));
         forNodes.addAll(accounts.forNodes());
-        forNodes.add(new SweepingGrpcService(owners::sweep, config.sweptPerSecond() > 0));
+        forNodes.add(
+                new SweepingGrpcService(
+                        owners::sweep, config.sweptPerSecond() > 0, objects.isPresent()));
         forNodes.add(new DialoguesGrpcService(dialogues));
         forNodes.add(new IndexesGrpcService(indexCopies, streaming));
         var forOperators = new ArrayList<>(mail.forOperators(dialogues));
@@ -148,7 +151,7 @@ public final class MailboxService implements AutoCloseable {
                                 store.accountLog(),
                                 store.snapshots(),
                                 store.retentions(),
-                                new DeleteContents(store.messages(), store.blobs()),
+                                node.deleter(),
                                 node.clock(),
                                 node.random(),
                                 time -> LockSupport.parkNanos(time.toNanos()),
@@ -260,6 +263,7 @@ public final class MailboxService implements AutoCloseable {
     public void close() {
         unfollowPeers.run();
         threads.stopBackgroundWork();
+        objects.ifPresent(ObjectStorage::close);
         owners.close();
         accounts.close();
         threads.close();

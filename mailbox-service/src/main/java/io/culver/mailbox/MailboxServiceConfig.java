@@ -1,9 +1,11 @@
 package io.culver.mailbox;
 
 import io.culver.accounts.AccountsConfig;
+import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.model.DataSize;
 import io.culver.model.QuotaLimits;
 import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The settings of the mailbox service.
@@ -14,6 +16,7 @@ import java.time.Duration;
  *     zero
  * @param scannedMessages messages that one search may scan if there is no index; none if zero
  * @param standardQuota of accounts without settings of their own
+ * @param objects absent if old mail stays in the store
  */
 public record MailboxServiceConfig(
         AccountsConfig accounts,
@@ -21,7 +24,8 @@ public record MailboxServiceConfig(
         Duration retention,
         int sweptPerSecond,
         int scannedMessages,
-        QuotaLimits standardQuota) {
+        QuotaLimits standardQuota,
+        Optional<ObjectsConfig> objects) {
     /** The default retention. */
     public static final Duration RETENTION = Duration.ofDays(14);
 
@@ -46,6 +50,24 @@ public record MailboxServiceConfig(
             throw new IllegalArgumentException(
                     "accounts swept per second must be 0 to " + MOST_SWEPT_PER_SECOND);
         }
+    }
+
+    /** The settings of a service without a bucket. */
+    public MailboxServiceConfig(
+            AccountsConfig accounts,
+            DataSize accountHeap,
+            Duration retention,
+            int sweptPerSecond,
+            int scannedMessages,
+            QuotaLimits standardQuota) {
+        this(
+                accounts,
+                accountHeap,
+                retention,
+                sweptPerSecond,
+                scannedMessages,
+                standardQuota,
+                Optional.empty());
     }
 
     /** A share of this process's heap, for {@code accountHeap}. */

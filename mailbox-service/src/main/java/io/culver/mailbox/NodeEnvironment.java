@@ -1,17 +1,79 @@
 package io.culver.mailbox;
 
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.objects.ObjectStorage;
+import io.culver.mailbox.objects.access.ObjectEnvironment;
+import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
-/** What all parts of a mailbox node are built from. */
+/**
+ * What all parts of a mailbox node are built from.
+ *
+ * @param store also reads what is in the bucket
+ * @param objects absent without a bucket
+ */
 record NodeEnvironment(
         MailboxServiceConfig config,
         Store store,
+        Optional<ObjectStorage> objects,
         Peers peers,
         NodeThreads threads,
         Clock clock,
         RandomGenerator random,
-        MeterRegistry meters) {}
+        MeterRegistry meters) {
+    /** Fails if the store needs a bucket, and none is configured. */
+    static NodeEnvironment of(
+            MailboxServiceConfig config,
+            Store store,
+            Peers peers,
+            NodeThreads threads,
+            Clock clock,
+            RandomGenerator random,
+            MeterRegistry meters) {
+        Optional<ObjectStorage> objects =
+                config.objects()
+                        .map(it ->
+                                new ObjectStorage(
+                                        ObjectEnvironment.of(
+                                                it,
+                                                store,
+                                                clock,
+                                                random,
+                                                threads::pause,
+                                                threads.calls(),
+                                                meters)));
+        if (objects.isEmpty()) {
+            ObjectStorage.requireNoneNeeded(store);
+        }
+        return new NodeEnvironment(
+                config,
+                objects.map(ObjectStorage::store).orElse(store),
+                objects,
+                peers,
+                threads,
+                clock,
+                random,
+                meters);
+    }
+
+    ContentDeleter deleter() {
+        ContentDeleter rows = new DeleteContents(store.messages(), store.blobs());
+        return objects.map(it -> it.deleting(rows)).orElse(rows);
+    }
+
+    IndexCopies indexCopies() {
+        var files =
+                new IndexFiles(
+                        new FileChunks(store.blobs(), threads.calls()),
+                        objects.map(ObjectStorage::files));
+        return new IndexCopies(store.indexManifests(), files, clock, random);
+    }
+}

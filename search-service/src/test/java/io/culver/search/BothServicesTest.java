@@ -170,11 +170,12 @@ class BothServicesTest {
         var size = new DataSize(file.length);
         var blob =
                 copies.plan(ANNE, Optional.empty(), List.of(size)).orElseThrow().blobs().getFirst();
-        copies.write(blob, 0, Octets.wrap(file));
+        copies.write(ANNE, blob, 0, Octets.wrap(file));
         assertEquals(
                 Octets.wrap(new byte[] {7, 0, 0}),
-                copies.readChunk(blob, size, SearchLimits.COPY_CHUNK));
-        var refusal = assertThrows(MailException.class, () -> copies.readChunk(blob, size, 1));
+                copies.readChunk(ANNE, blob, size, SearchLimits.COPY_CHUNK));
+        var refusal =
+                assertThrows(MailException.class, () -> copies.readChunk(ANNE, blob, size, 1));
         assertEquals(MailError.INVALID, refusal.error());
     }
 

@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;

@@ -27,6 +27,7 @@ public final class StoreOverNetwork {
                 messages(disk, link),
                 blobs(disk, link),
                 disk.store().indexManifests(),
+                disk.store().parcels(),
                 disk.store().retentions(),
                 disk.store().accounts(),
                 disk.store().backup(),

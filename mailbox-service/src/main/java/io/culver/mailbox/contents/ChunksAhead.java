@@ -3,6 +3,7 @@ package io.culver.mailbox.contents;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
@@ -21,18 +22,24 @@ import java.util.concurrent.Future;
  */
 final class ChunksAhead {
     private final BlobStore blobs;
+    private final AccountId account;
     private final ExecutorService threads;
     private final List<ContentRange> ranges;
     private final Map<EmailId, Blob> large = new HashMap<>();
     private final Map<Chunk, Future<Octets>> begun = new HashMap<>();
 
-    ChunksAhead(BlobStore blobs, ExecutorService threads, List<ContentRange> ranges) {
+    ChunksAhead(
+            BlobStore blobs,
+            AccountId account,
+            ExecutorService threads,
+            List<ContentRange> ranges) {
+        this.account = account;
         this.blobs = blobs;
         this.threads = threads;
         this.ranges = ranges;
     }
 
-    private record Chunk(BlobId blob, int index) {}
+    private record Chunk(EmailId email, BlobId blob, int index) {}
 
     /** Reads ahead in this message from now on, if it has several chunks. */
     void add(EmailId email, Blob blob) {
@@ -65,7 +72,7 @@ final class ChunksAhead {
     }
 
     private Octets get(Chunk chunk) {
-        return blobs.get(chunk.blob, chunk.index);
+        return blobs.get(account, chunk.email, chunk.blob, chunk.index);
     }
 
     /** This chunk and those that the ranges need after it, up to a message that was not added. */
@@ -82,7 +89,7 @@ final class ChunksAhead {
             long at = i == first ? from : range.span().offset();
             while (at < end && next.size() < most) {
                 int chunk = Math.toIntExact(at / MailboxLimits.CHUNK_OCTETS);
-                next.add(new Chunk(blob.id(), chunk));
+                next.add(new Chunk(range.email(), blob.id(), chunk));
                 at = (chunk + 1L) * MailboxLimits.CHUNK_OCTETS;
             }
         }

@@ -103,7 +103,7 @@ public final class ReadContents {
             this.account = account;
             this.ranges = ranges;
             reader = new BlobReader(store.blobs(), account);
-            chunks = new ChunksAhead(store.blobs(), threads, ranges);
+            chunks = new ChunksAhead(store.blobs(), account, threads, ranges);
             large =
                     ranges.stream()
                             .filter(it -> isBeyondFirstChunk(it.span()))

@@ -64,7 +64,6 @@ import io.culver.proto.mailbox.v1.UndeleteMessagesResponse;
 import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.proto.mailbox.v1.VerifyAccountResponse;
 import io.culver.proto.server.Unary;
-import io.culver.storage.StoreBackup;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
@@ -74,6 +73,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The gRPC service {@code culver.mailbox.v1.Administration}. */
 public final class AdministrationGrpcService extends AdministrationGrpc.AdministrationImplBase {
@@ -82,7 +82,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
     private final VerifyAccount verify;
     private final RestoreMail restoreMail;
     private final AccountHistory history;
-    private final StoreBackup backup;
+    private final Function<Path, Optional<Instant>> backup;
     private final Streaming streaming;
     private final Executor threads;
 
@@ -92,7 +92,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
             VerifyAccount verify,
             RestoreMail restoreMail,
             AccountHistory history,
-            StoreBackup backup,
+            Function<Path, Optional<Instant>> backup,
             Streaming streaming,
             Executor threads) {
         this.accounts = accounts;
@@ -315,8 +315,10 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
 
     @Override
     public void backUp(BackUpRequest request, StreamObserver<BackUpResponse> response) {
-        backup.writeTo(Path.of(request.getDirectory()));
-        Unary.answer(response, BackUpResponse.getDefaultInstance());
+        var answer = BackUpResponse.newBuilder();
+        backup.apply(Path.of(request.getDirectory()))
+                .ifPresent(it -> answer.setRestorableUntilMilliseconds(it.toEpochMilli()));
+        Unary.answer(response, answer.build());
     }
 
     private static ShowHistoryResponse encode(AccountHistory.Line line) {

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
@@ -64,7 +65,8 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
                 copies.plan(
                         IdCodec.accountId(request.getAccountId()),
                         version(request.getVersion()),
-                        sizes);
+                        sizes,
+                        request.getAllowsBucket());
         var answer = PlanIndexResponse.newBuilder();
         plan.ifPresent(it -> {
             answer.setVersion(IdCodec.encode(it.version()));
@@ -76,6 +78,7 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     @Override
     public void write(WriteIndexRequest request, StreamObserver<WriteIndexResponse> response) {
         copies.write(
+                account(request.getAccountId()),
                 IdCodec.blobId(request.getBlobId()),
                 request.getOffset(),
                 OctetsCodec.decode(request.getOctets()));
@@ -98,16 +101,24 @@ public final class IndexesGrpcService extends IndexesGrpc.IndexesImplBase {
     public void read(ReadIndexRequest request, StreamObserver<ReadIndexResponse> responses) {
         BlobId blob = IdCodec.blobId(request.getBlobId());
         DataSize size = NumberCodec.size(request.getOctets());
+        Optional<AccountId> account = account(request.getAccountId());
         streaming.answer(
                 responses,
                 out -> {
                     if (request.hasChunkOffset()) {
-                        Octets chunk = copies.readChunk(blob, size, request.getChunkOffset());
+                        Octets chunk =
+                                copies.readChunk(account, blob, size, request.getChunkOffset());
                         out.accept(response(chunk).setIsRequestedChunk(true).build());
                     } else {
-                        copies.read(blob, size, piece -> out.accept(response(piece).build()));
+                        copies.read(
+                                account, blob, size, piece -> out.accept(response(piece).build()));
                     }
                 });
+    }
+
+    /** Search nodes of earlier versions name none. */
+    private static Optional<AccountId> account(ByteString id) {
+        return id.isEmpty() ? Optional.empty() : Optional.of(IdCodec.accountId(id));
     }
 
     private static ReadIndexResponse.Builder response(Octets piece) {

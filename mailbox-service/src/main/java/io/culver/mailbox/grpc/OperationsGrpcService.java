@@ -2,6 +2,7 @@ package io.culver.mailbox.grpc;
 
 import io.culver.mailbox.operation.Operations;
 import io.culver.mailbox.operation.api.Operation;
+import io.culver.mailbox.operation.api.OperationType;
 import io.culver.mailbox.operation.api.RecordJson;
 import io.culver.mailbox.operation.api.Services;
 import io.culver.proto.log.LogText;
@@ -24,8 +25,10 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     private static final int NAME_LENGTH = 100;
 
     private final Services services;
+    private final Streaming streaming;
 
-    public OperationsGrpcService(Services services) {
+    public OperationsGrpcService(Services services, Streaming streaming) {
+        this.streaming = streaming;
         this.services = services;
     }
 
@@ -38,8 +41,20 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
             responses.onError(Status.UNIMPLEMENTED.withDescription(text).asRuntimeException());
             return;
         }
-        String result = RecordJson.write(operation.get().run(services));
-        Unary.answer(responses, RunResponse.newBuilder().setResult(result).build());
+        Operation<?> known = operation.get();
+        if (OperationType.of(known).description().reportsProgress()) {
+            streaming.answer(
+                    responses,
+                    out ->
+                            out.accept(
+                                    response(known.run(services, it -> out.accept(response(it))))));
+        } else {
+            Unary.answer(responses, response(known.run(services)));
+        }
+    }
+
+    private static RunResponse response(Object result) {
+        return RunResponse.newBuilder().setResult(RecordJson.write(result)).build();
     }
 
     /** Empty if the operation is unknown. Fails with {@code INVALID}. */

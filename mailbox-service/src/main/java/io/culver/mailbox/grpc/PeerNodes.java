@@ -87,6 +87,11 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
+    public Optional<String> withoutBucket() {
+        return sweepers.withoutBucket(nodes.ring().ready(), ownNames);
+    }
+
+    @Override
     public boolean sweep(AccountId account) {
         try {
             return SweepingGrpc.newBlockingStub(nodes.of(account))

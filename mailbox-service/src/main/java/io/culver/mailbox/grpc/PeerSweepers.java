@@ -5,6 +5,7 @@ import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
+import io.culver.proto.mailbox.v1.TakesSlicesResponse;
 import io.culver.proto.routing.Ring;
 import io.grpc.Channel;
 import io.grpc.Status;
@@ -25,7 +26,7 @@ final class PeerSweepers {
     private final Function<AccountId, Optional<String>> routes;
 
     /** Whether each node takes slices, as far as it has answered. */
-    private volatile Map<String, Boolean> answers = new ConcurrentHashMap<>();
+    private volatile Map<String, TakesSlicesResponse> answers = new ConcurrentHashMap<>();
 
     /**
      * @param channels to the node with a name
@@ -63,23 +64,37 @@ final class PeerSweepers {
      * a node with a bad network would take all.
      */
     private boolean takesSlices(String node) {
-        Map<String, Boolean> known = answers;
+        return answer(node).map(TakesSlicesResponse::getTakesSlices).orElse(true);
+    }
+
+    /** A node that is not known to read from a bucket. */
+    Optional<String> withoutBucket(Set<String> ready, Set<String> own) {
+        return ready.stream()
+                .filter(it ->
+                        !own.contains(it)
+                                && answer(it).filter(TakesSlicesResponse::getReadsBucket).isEmpty())
+                .findFirst();
+    }
+
+    private Optional<TakesSlicesResponse> answer(String node) {
+        Map<String, TakesSlicesResponse> known = answers;
         if (!known.containsKey(node)) {
             ask(node).ifPresent(it -> known.put(node, it));
         }
-        return known.getOrDefault(node, true);
+        return Optional.ofNullable(known.get(node));
     }
 
-    private Optional<Boolean> ask(String node) {
+    private Optional<TakesSlicesResponse> ask(String node) {
         try {
             return Optional.of(
                     SweepingGrpc.newBlockingStub(channels.apply(node))
                             .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
-                            .takesSlices(TakesSlicesRequest.getDefaultInstance())
-                            .getTakesSlices());
+                            .takesSlices(TakesSlicesRequest.getDefaultInstance()));
         } catch (StatusRuntimeException failure) {
             boolean isEarlierVersion = failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED;
-            return isEarlierVersion ? Optional.of(false) : Optional.empty();
+            return isEarlierVersion
+                    ? Optional.of(TakesSlicesResponse.getDefaultInstance())
+                    : Optional.empty();
         }
     }
 }

@@ -15,11 +15,14 @@ import java.util.function.Predicate;
 public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     private final Predicate<AccountId> sweeper;
     private final boolean hasRounds;
+    private final boolean readsBucket;
 
     /**
      * @param sweeper sweeps an account here, and returns whether anything was due
      */
-    public SweepingGrpcService(Predicate<AccountId> sweeper, boolean hasRounds) {
+    public SweepingGrpcService(
+            Predicate<AccountId> sweeper, boolean hasRounds, boolean readsBucket) {
+        this.readsBucket = readsBucket;
         this.sweeper = sweeper;
         this.hasRounds = hasRounds;
     }
@@ -33,6 +36,11 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     @Override
     public void takesSlices(
             TakesSlicesRequest request, StreamObserver<TakesSlicesResponse> response) {
-        Unary.answer(response, TakesSlicesResponse.newBuilder().setTakesSlices(hasRounds).build());
+        Unary.answer(
+                response,
+                TakesSlicesResponse.newBuilder()
+                        .setTakesSlices(hasRounds)
+                        .setReadsBucket(readsBucket)
+                        .build());
     }
 }

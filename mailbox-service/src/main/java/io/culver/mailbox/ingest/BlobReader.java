@@ -121,12 +121,15 @@ public final class BlobReader {
 
     private Octets stored(EmailId email, Blob blob, int index) {
         if (index > 0) {
-            return blobs.get(blob.id(), index);
+            return blobs.get(account, email, blob.id(), index);
         }
         if (!beginnings.contains(email)) {
             beginnings = Beginnings.fetch(blobs, account, from(email, blob), Long.MAX_VALUE);
         }
-        return beginnings.of(email).map(Beginning::stored).orElseGet(() -> blobs.get(blob.id(), 0));
+        return beginnings
+                .of(email)
+                .map(Beginning::stored)
+                .orElseGet(() -> blobs.get(account, email, blob.id(), 0));
     }
 
     /** The first message and the announced ones after it, as many as fit into a batch. */

@@ -16,7 +16,7 @@ import java.util.zip.CRC32C;
  * that makes them smaller. The checksum covers blob id, chunk number, format and octets, so damaged
  * and mixed-up chunks are detected.
  */
-final class ChunkFormat {
+public final class ChunkFormat {
     private static final byte PLAIN = 0;
     private static final byte ZSTD = 1;
 
@@ -31,7 +31,7 @@ final class ChunkFormat {
     private ChunkFormat() {}
 
     /** Encodes the first {@code length} octets as chunk {@code chunk} of a blob. */
-    static Octets encode(BlobId blob, int chunk, byte[] plain, int length) {
+    public static Octets encode(BlobId blob, int chunk, byte[] plain, int length) {
         byte[] stored = new byte[HEADER + Math.toIntExact(Zstd.compressBound(length))];
         int room = stored.length - HEADER;
         int size =
@@ -78,7 +78,7 @@ final class ChunkFormat {
     }
 
     /** Like {@link #decode(BlobId, int, Octets, int)}, for a chunk of unknown length. */
-    static byte[] decode(BlobId blob, int chunk, Octets stored) {
+    public static byte[] decode(BlobId blob, int chunk, Octets stored) {
         byte[] intact = intact(blob, chunk, stored);
         int coded = intact.length - HEADER;
         long length = intact[0] == ZSTD ? Zstd.getFrameContentSize(intact, HEADER, coded) : coded;

@@ -70,10 +70,15 @@ public final class FileChunks {
 
     /** Reads one chunk. Fails like {@link #read}, or with {@code INVALID} if none begins there. */
     public Octets readChunk(BlobId blob, DataSize size, long offset) {
+        requireChunkAt(size, offset);
+        return Octets.wrap(chunk(blob, size, Math.toIntExact(offset / MailboxLimits.CHUNK_OCTETS)));
+    }
+
+    /** Fails with {@code INVALID} unless a chunk of a file of this size begins at the offset. */
+    public static void requireChunkAt(DataSize size, long offset) {
         if (offset < 0 || offset >= size.octets() || offset % MailboxLimits.CHUNK_OCTETS != 0) {
             throw new MailException(MailError.INVALID, "No chunk begins at this offset");
         }
-        return Octets.wrap(chunk(blob, size, Math.toIntExact(offset / MailboxLimits.CHUNK_OCTETS)));
     }
 
     private byte[] chunk(BlobId blob, DataSize size, int index) {

@@ -105,18 +105,25 @@ public final class AccountReader {
         metas.forEach((email, meta) -> {
             Blob blob = meta.blob();
             Octets beginning = beginnings.get(blob.id());
+            if (beginning == null) { // alone, it fails if a bucket has lost it
+                beginning = store.blobs().beginnings(account, Map.of(email, blob)).get(blob.id());
+            }
             if (beginning == null) {
                 out.accept(new AccountPart.Content(email, meta, 0, List.of()));
             } else {
-                readPieces(email, meta, beginning, out);
+                readPieces(account, email, meta, beginning, out);
             }
         });
         metas.clear();
     }
 
     private void readPieces(
-            EmailId email, StoredMeta meta, Octets beginning, Consumer<AccountPart> out) {
-        int count = AccountWriter.chunks(meta.blob());
+            AccountId account,
+            EmailId email,
+            StoredMeta meta,
+            Octets beginning,
+            Consumer<AccountPart> out) {
+        int count = meta.blob().chunks();
         int first = 0;
         List<Octets> piece = new ArrayList<>(List.of(beginning));
         for (int next = 1; next < count; next++) {
@@ -125,7 +132,7 @@ public final class AccountReader {
                 piece.clear();
                 first = next;
             }
-            piece.add(store.blobs().get(meta.blob().id(), next));
+            piece.add(store.blobs().get(account, email, meta.blob().id(), next));
         }
         out.accept(new AccountPart.Content(email, meta, first, piece));
     }

@@ -84,11 +84,6 @@ public final class AccountWriter {
         writes = new PendingWrites(threads);
     }
 
-    /** The number of chunks of a message. */
-    static int chunks(Blob blob) {
-        return Math.toIntExact(Math.ceilDiv(blob.size().octets(), MailboxLimits.CHUNK_OCTETS));
-    }
-
     /**
      * Writes the next part. Can fail with {@code ALREADY_EXISTS}; with {@code CORRUPTION} if the
      * parts do not make a sound account.
@@ -188,7 +183,7 @@ public final class AccountWriter {
         MessageMeta meta = content.meta().decode();
         BlobStore blobs = store.blobs();
         List<Octets> chunks = content.chunks();
-        if (chunks.size() == 1 && chunks(Blob.of(meta)) == 1) {
+        if (chunks.size() == 1 && Blob.of(meta).chunks() == 1) {
             writes.begin(() -> {
                 if (store.messages().keepsOctets(meta.size())) {
                     store.messages().put(id, content.email(), meta, chunks.getFirst());

@@ -110,6 +110,17 @@ public final class AccountOwners implements AutoCloseable {
                 : Optional.empty();
     }
 
+    /**
+     * The account with all changes acknowledged before the call. If it is not in memory, it does
+     * not stay there. Fails as {@link AccountOwner#current}.
+     */
+    public AccountState peek(AccountId account) {
+        return owners.find(account)
+                .filter(AccountOwner::isLoaded)
+                .orElseGet(() -> newOwner(account))
+                .current();
+    }
+
     /** The last changes of those of a few accounts whose logs are open, by one read. */
     public Map<AccountId, ModSeq> lastChanges(List<AccountId> accounts) {
         accounts.forEach(_ -> environment.metrics().headRead());

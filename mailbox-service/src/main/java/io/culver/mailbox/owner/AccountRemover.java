@@ -67,6 +67,7 @@ final class AccountRemover {
             environment.metrics().swept(deleted);
             pause.run();
         }
+        environment.contents().forget(account);
     }
 
     private static List<EmailId> emailsBefore(long end) {

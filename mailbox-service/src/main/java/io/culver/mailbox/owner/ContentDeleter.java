@@ -17,6 +17,11 @@ public interface ContentDeleter {
      */
     int deleteAll(AccountId account, List<EmailId> emails);
 
+    /**
+     * Deletes what else is stored about the contents of a removed account, after the last of them.
+     */
+    default void forget(AccountId account) {}
+
     /** Whether any of these contents has a meta. */
     boolean isAny(AccountId account, List<EmailId> emails);
 }

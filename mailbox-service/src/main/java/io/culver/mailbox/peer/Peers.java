@@ -4,6 +4,7 @@ import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.proto.dialogue.DialogueRules;
+import java.util.Optional;
 
 /** The other nodes of the mailbox service. */
 public interface Peers {
@@ -41,7 +42,7 @@ public interface Peers {
      */
     void announce(AccountId account, ModSeq seq);
 
-    /** What this node sweeps now. May call other nodes; for one thread at a time. */
+    /** What this node sweeps now. May call other nodes. */
     default SweepShare sweepShare() {
         return SweepShare.ALL;
     }
@@ -51,6 +52,11 @@ public interface Peers {
      * false if nothing was due. Fails with {@code UNAVAILABLE} if that node cannot be reached.
      */
     boolean sweep(AccountId account);
+
+    /** A ready node that is not known to read old mail from a bucket. May call other nodes. */
+    default Optional<String> withoutBucket() {
+        return Optional.empty();
+    }
 
     /** Keeps adding the other nodes' rules for dialogues to these; returns what ends that. */
     default Runnable follow(DialogueRules rules) {

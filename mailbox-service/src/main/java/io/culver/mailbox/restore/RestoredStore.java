@@ -65,6 +65,7 @@ public final class RestoredStore {
     private final Instant begun;
     private final Executor threads;
     private final ContentDeleter contents;
+    private final RestoredLabels labels;
 
     /**
      * Changes nothing yet.
@@ -79,6 +80,7 @@ public final class RestoredStore {
         this.begun = begun;
         this.threads = threads;
         contents = new DeleteContents(store.messages(), store.blobs());
+        labels = new RestoredLabels(store, begun);
     }
 
     /** Receives the outcome for each account that has a name. Called by one thread at a time. */
@@ -96,6 +98,7 @@ public final class RestoredStore {
 
     /** Makes all accounts fit for use, deleted ones too. Can be repeated after a failure. */
     public void repairAll(DeletionsMeanwhile deletions, Listener out) {
+        labels.markAsCopy();
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);
         List<Deletion> deleted = new ArrayList<>();
@@ -175,6 +178,7 @@ public final class RestoredStore {
                                 new MailException(MailError.CORRUPTION, "The account has no log"));
         LogCut.Result result = new LogCut(account, head, store.snapshots(), rows).cut(begun);
         deleteContentsFrom(account, result.nextEmail());
+        labels.repair(account, result.nextEmail());
         return result.isCut();
     }
 

@@ -2,7 +2,6 @@ package io.culver.mailbox.search;
 
 import io.culver.mailbox.codec.StoredIndexCodec;
 import io.culver.mailbox.domain.StoredIndex;
-import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.IndexManifest;
@@ -35,12 +34,12 @@ public final class IndexCopies {
     private static final Logger log = LoggerFactory.getLogger(IndexCopies.class);
 
     private final IndexManifests manifests;
-    private final FileChunks files;
+    private final IndexFiles files;
     private final Clock clock;
     private final RandomGenerator random;
 
     public IndexCopies(
-            IndexManifests manifests, FileChunks files, Clock clock, RandomGenerator random) {
+            IndexManifests manifests, IndexFiles files, Clock clock, RandomGenerator random) {
         this.manifests = manifests;
         this.files = files;
         this.clock = clock;
@@ -66,14 +65,17 @@ public final class IndexCopies {
     /**
      * Allocates blobs for files of these sizes. Empty if the manifest has another version. Can fail
      * with {@code LIMIT}.
+     *
+     * @param allowsBucket whether the caller names the account when it writes and reads
      */
-    public Optional<Plan> plan(AccountId account, Optional<UUID> version, List<DataSize> sizes) {
+    public Optional<Plan> plan(
+            AccountId account, Optional<UUID> version, List<DataSize> sizes, boolean allowsBucket) {
         Optional<Stored> stored = read(account);
         if (!version.equals(stored.map(Stored::version))) {
             return Optional.empty();
         }
         StoredIndex index = stored.map(Stored::index).orElse(StoredIndex.EMPTY);
-        List<StoredIndex.Blob> blobs = sizes.stream().map(this::newBlob).toList();
+        List<StoredIndex.Blob> blobs = sizes.stream().map(it -> newBlob(it, allowsBucket)).toList();
         Instant now = clock.instant();
         StoredIndex next = index.planning(blobs, now, now.minus(MailboxLimits.INDEX_UPLOAD));
         if (next.blobs().size() > MailboxLimits.INDEX_FILES) {
@@ -83,20 +85,20 @@ public final class IndexCopies {
                 .map(it -> new Plan(it, blobs.stream().map(StoredIndex.Blob::id).toList()));
     }
 
-    private StoredIndex.Blob newBlob(DataSize size) {
+    private StoredIndex.Blob newBlob(DataSize size, boolean allowsBucket) {
         if (size.compareTo(MailboxLimits.INDEX_FILE) > 0) {
             throw MailboxLimit.INDEX_FILE.refusal();
         }
-        return new StoredIndex.Blob(new BlobId(newId()), size);
+        return new StoredIndex.Blob(files.allocate(newId(), size, allowsBucket), size);
     }
 
     /** Writes a piece of an allocated blob. Fails with {@code INVALID} if it is too large. */
-    public void write(BlobId blob, long offset, Octets piece) {
+    public void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {
         if (piece.size() > MailboxLimits.INDEX_PIECE
                 || offset > MailboxLimits.INDEX_FILE.octets()) {
             throw new MailException(MailError.INVALID, "A piece is too large");
         }
-        files.write(blob, offset, piece);
+        files.write(account, blob, offset, piece);
     }
 
     /**
@@ -120,13 +122,14 @@ public final class IndexCopies {
      * Reads a file. Fails with {@code NO_SUCH_MESSAGE} if it was deleted; {@code CORRUPTION} if it
      * is damaged.
      */
-    public void read(BlobId blob, DataSize size, Consumer<Octets> sink) {
-        files.read(blob, checked(size), sink);
+    public void read(
+            Optional<AccountId> account, BlobId blob, DataSize size, Consumer<Octets> sink) {
+        files.read(account, blob, checked(size), sink);
     }
 
     /** Reads the chunk of a file that begins at an offset. Fails like {@link #read}. */
-    public Octets readChunk(BlobId blob, DataSize size, long offset) {
-        return files.readChunk(blob, checked(size), offset);
+    public Octets readChunk(Optional<AccountId> account, BlobId blob, DataSize size, long offset) {
+        return files.readChunk(account, blob, checked(size), offset);
     }
 
     private static DataSize checked(DataSize size) {
@@ -180,6 +183,14 @@ public final class IndexCopies {
 
     private void delete(StoredIndex.Blob blob) {
         files.delete(blob.id(), blob.size());
+    }
+
+    /** All blobs that the account's manifest names. */
+    public List<BlobId> blobs(AccountId account) {
+        return read(account).stream()
+                .flatMap(it -> it.index.blobs().stream())
+                .map(StoredIndex.Blob::id)
+                .toList();
     }
 
     private Optional<Stored> read(AccountId account) {

@@ -30,6 +30,19 @@ public interface BlobStore {
     Octets get(BlobId blob, int chunk);
 
     /**
+     * Returns a chunk of a message, also one that is in object storage. Fails as {@link
+     * #get(BlobId, int)}.
+     */
+    default Octets get(AccountId account, EmailId email, BlobId blob, int chunk) {
+        return get(blob, chunk);
+    }
+
+    /** The same store without its cache, for those who read much, and each chunk once. */
+    default BlobStore uncached() {
+        return this;
+    }
+
+    /**
      * Returns the first chunks of these blobs, as far as they exist. Stores that are reached over a
      * network fetch them concurrently.
      */
@@ -50,7 +63,7 @@ public interface BlobStore {
     /**
      * Returns the first chunks of these messages of an account, as far as they exist. Finds also
      * those that the {@link MessageStore} keeps with the metas. May leave out damaged ones, for
-     * which {@link #get} fails.
+     * which {@code get} fails.
      *
      * @param messages with their sizes; a wrong size only makes the store look in the wrong place
      *     first
@@ -61,4 +74,12 @@ public interface BlobStore {
 
     /** Deletes the first {@code chunks} chunks; succeeds if some do not exist. */
     void delete(BlobId blob, int chunks);
+
+    /**
+     * Deletes all chunks of these messages, also those that are kept with the metas. The metas
+     * stay.
+     */
+    default void deleteOctets(AccountId account, Map<EmailId, Blob> messages) {
+        messages.values().forEach(it -> delete(it.id(), it.chunks()));
+    }
 }

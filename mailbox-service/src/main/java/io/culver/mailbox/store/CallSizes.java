@@ -2,6 +2,7 @@ package io.culver.mailbox.store;
 
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.MemoryLimits;
+import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.Octets;
 import java.util.Collection;
 
@@ -25,6 +26,10 @@ public final class CallSizes {
 
     public static void checkManifest(IndexManifest manifest) {
         atMost(MailboxLimits.MANIFEST_OCTETS, manifest.octets().size(), "manifest");
+    }
+
+    public static void checkRow(ParcelRows.Stored row) {
+        atMost(ObjectLimits.ROW_OCTETS, row.value().size(), "row");
     }
 
     public static void checkChunk(Octets chunk) {

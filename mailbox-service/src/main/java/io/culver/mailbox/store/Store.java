@@ -16,12 +16,29 @@ public record Store(
         MessageStore messages,
         BlobStore blobs,
         IndexManifests indexManifests,
+        ParcelRows parcels,
         RetentionSettings retentions,
         AccountStore accounts,
         StoreBackup backup,
         LostChanges lostChanges,
         Runnable onClose)
         implements AutoCloseable {
+
+    /** The same store, with the octets of messages read through another port. */
+    public Store withBlobs(BlobStore other) {
+        return new Store(
+                accountLog,
+                snapshots,
+                messages,
+                other,
+                indexManifests,
+                parcels,
+                retentions,
+                accounts,
+                backup,
+                lostChanges,
+                onClose);
+    }
 
     @Override
     public void close() {

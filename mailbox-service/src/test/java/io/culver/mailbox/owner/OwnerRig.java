@@ -8,6 +8,7 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -145,7 +146,7 @@ final class OwnerRig {
     }
 
     AccountRemoval removals(AccountOwners node) {
-        var files = new FileChunks(store.blobs(), Runnable::run);
+        var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
         var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
         return new AccountRemoval(store.retentions(), deletion, node, copies);

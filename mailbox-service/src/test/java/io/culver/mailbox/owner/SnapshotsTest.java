@@ -190,6 +190,7 @@ class SnapshotsTest {
                         it.messages(),
                         it.blobs(),
                         it.indexManifests(),
+                        it.parcels(),
                         it.retentions(),
                         it.accounts(),
                         it.backup(),

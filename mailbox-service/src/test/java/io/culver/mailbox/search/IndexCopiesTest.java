@@ -48,7 +48,9 @@ class IndexCopiesTest {
     private final IndexCopies copies =
             new IndexCopies(
                     store.indexManifests(),
-                    new FileChunks(blobs, Executors.newVirtualThreadPerTaskExecutor()),
+                    new IndexFiles(
+                            new FileChunks(blobs, Executors.newVirtualThreadPerTaskExecutor()),
+                            Optional.empty()),
                     clock,
                     new SecureRandom());
 
@@ -86,7 +88,8 @@ class IndexCopiesTest {
     void refusesAnOutdatedVersion() {
         IndexCopies.Plan one = plan(Optional.empty());
         assertEquals(
-                Optional.empty(), copies.plan(ANNE, Optional.empty(), List.of(new DataSize(SIZE))));
+                Optional.empty(),
+                copies.plan(ANNE, Optional.empty(), List.of(new DataSize(SIZE)), true));
         IndexCopies.Plan other = plan(copies.find(ANNE).version());
         IndexFile late = write("a", one, 1);
         assertEquals(Optional.empty(), copies.install(ANNE, one.version(), copy(late)));
@@ -161,9 +164,13 @@ class IndexCopiesTest {
         BlobId blob = plan(Optional.empty()).blobs().getFirst();
         byte[] tooLarge = new byte[MailboxLimits.INDEX_PIECE + 1];
         for (long offset : new long[] {-1, 1, MailboxLimits.CHUNK_OCTETS + 1L}) {
-            assertThrows(MailException.class, () -> copies.write(blob, offset, octets(1)));
+            assertThrows(
+                    MailException.class,
+                    () -> copies.write(Optional.empty(), blob, offset, octets(1)));
         }
-        assertThrows(MailException.class, () -> copies.write(blob, 0, Octets.wrap(tooLarge)));
+        assertThrows(
+                MailException.class,
+                () -> copies.write(Optional.empty(), blob, 0, Octets.wrap(tooLarge)));
         assertEquals(Set.of(), blobs.held());
     }
 
@@ -172,10 +179,12 @@ class IndexCopiesTest {
         List<DataSize> sizes = Collections.nCopies(MailboxLimits.INDEX_FILES + 1, new DataSize(1));
         assertEquals(
                 MailError.LIMIT,
-                assertThrows(MailException.class, () -> copies.plan(ANNE, Optional.empty(), sizes))
+                assertThrows(
+                                MailException.class,
+                                () -> copies.plan(ANNE, Optional.empty(), sizes, true))
                         .error());
         List<DataSize> most = sizes.subList(1, sizes.size());
-        assertTrue(copies.plan(ANNE, Optional.empty(), most).isPresent());
+        assertTrue(copies.plan(ANNE, Optional.empty(), most, true).isPresent());
     }
 
     private IndexFile install(Optional<UUID> version, String name, int seed) {
@@ -186,12 +195,12 @@ class IndexCopiesTest {
     }
 
     private IndexCopies.Plan plan(Optional<UUID> version) {
-        return copies.plan(ANNE, version, List.of(new DataSize(SIZE))).orElseThrow();
+        return copies.plan(ANNE, version, List.of(new DataSize(SIZE)), true).orElseThrow();
     }
 
     private IndexFile write(String name, IndexCopies.Plan plan, int seed) {
         BlobId blob = plan.blobs().getFirst();
-        copies.write(blob, 0, octets(seed));
+        copies.write(Optional.empty(), blob, 0, octets(seed));
         return new IndexFile(name, new DataSize(SIZE), Octets.wrap(new byte[] {(byte) seed}), blob);
     }
 
@@ -202,6 +211,7 @@ class IndexCopiesTest {
     private Octets read(IndexFile file) {
         var out = new ByteArrayOutputStream();
         copies.read(
+                Optional.empty(),
                 file.blob(),
                 file.size(),
                 piece -> {

@@ -2,6 +2,7 @@ package io.culver.mailbox.store;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.Blob;
@@ -12,15 +13,19 @@ import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
+import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
+import io.culver.model.Octets;
 import io.culver.model.Span;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -125,6 +130,21 @@ public abstract class ContentsContract {
                 assertEquals(hasSingleChunk ? Optional.of(blob) : Optional.empty(), found);
             });
         }
+    }
+
+    @Test
+    void deletesTheOctetsWithoutTheMetaAndTakesThemBack() {
+        Map<BlobId, Octets> first = store().blobs().uncached().beginnings(account, contents);
+        store().blobs().deleteOctets(account, contents);
+        assertEquals(Map.of(), store().blobs().beginnings(account, contents));
+        Blob large = Objects.requireNonNull(contents.get(new EmailId(257)));
+        assertThrows(MailException.class, () -> store().blobs().get(large.id(), 2));
+        assertEquals(
+                contents.keySet(),
+                reader().messages().get(account, List.copyOf(contents.keySet())).found().keySet());
+        first.forEach((blob, chunk) -> store().blobs().put(blob, 0, chunk));
+        assertEquals(contents.size(), first.size());
+        assertEquals(first, reader().blobs().uncached().beginnings(account, contents));
     }
 
     @Test

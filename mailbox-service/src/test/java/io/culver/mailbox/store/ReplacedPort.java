@@ -23,6 +23,7 @@ public final class ReplacedPort {
                 messages,
                 blobs,
                 store.indexManifests(),
+                store.parcels(),
                 store.retentions(),
                 store.accounts(),
                 store.backup(),

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.credential.SealedCredentials;
-import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -14,6 +13,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;

@@ -92,6 +92,14 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class Parcels extends ParcelRowsContract {
+        @Override
+        protected ParcelRows rows() {
+            return store().parcels();
+        }
+    }
+
+    @Nested
     class Grants extends GrantRecordsContract {
         @Override
         protected GrantRecords records() {

@@ -35,6 +35,7 @@ class CqlRulesTest {
                     "credential",
                     "login_history",
                     "index_manifest",
+                    "parcel",
                     "shared_with",
                     "home",
                     "schema_version");
@@ -105,6 +106,7 @@ class CqlRulesTest {
                         "credential",
                         "login_history",
                         "index_manifest",
+                        "parcel",
                         "grant_key",
                         "session_end",
                         "shared_with",
@@ -112,7 +114,7 @@ class CqlRulesTest {
                         "retention",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(17, tables().size());
+        assertEquals(18, tables().size());
     }
 
     @Test

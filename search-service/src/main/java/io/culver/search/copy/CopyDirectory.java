@@ -1,5 +1,6 @@
 package io.culver.search.copy;
 
+import io.culver.model.AccountId;
 import io.culver.model.IndexCopy;
 import io.culver.model.IndexFile;
 import io.culver.search.limits.SearchLimits;
@@ -26,6 +27,7 @@ import org.apache.lucene.store.NoLockFactory;
  * verifies each chunk. Read-only, and for one thread.
  */
 final class CopyDirectory extends BaseDirectory {
+    private final AccountId account;
     private final CopyStore store;
     private final LongConsumer octetsRead;
     private final Map<String, IndexFile> files = new TreeMap<>();
@@ -33,8 +35,9 @@ final class CopyDirectory extends BaseDirectory {
     /** In the order of their last use. */
     private final SequencedMap<Chunk, byte[]> chunks = new LinkedHashMap<>(16, 0.75f, true);
 
-    CopyDirectory(IndexCopy copy, CopyStore store, LongConsumer octetsRead) {
+    CopyDirectory(AccountId account, IndexCopy copy, CopyStore store, LongConsumer octetsRead) {
         super(NoLockFactory.INSTANCE);
+        this.account = account;
         this.store = store;
         this.octetsRead = octetsRead;
         copy.files().forEach(file -> files.put(file.name(), file));
@@ -69,7 +72,7 @@ final class CopyDirectory extends BaseDirectory {
         var key = new Chunk(file.name(), offset);
         byte[] octets = chunks.get(key);
         if (octets == null) {
-            octets = store.readChunk(file.blob(), file.size(), offset).toArray();
+            octets = store.readChunk(account, file.blob(), file.size(), offset).toArray();
             octetsRead.accept(octets.length);
             chunks.put(key, octets);
             if (chunks.size() > SearchLimits.COPY_CHUNKS_KEPT) {

@@ -75,7 +75,7 @@ public final class CopyReader implements IndexSource, AutoCloseable {
         CopyStore.Found found = findUnlessDamaged(account);
         return found.copy()
                 .filter(_ -> isUsable(found) && !suspended.contains(account))
-                .map(copy -> new CopyDirectory(copy, store, octets::add));
+                .map(copy -> new CopyDirectory(account, copy, store, octets::add));
     }
 
     /** The number of copies that proved unusable. */
@@ -96,7 +96,7 @@ public final class CopyReader implements IndexSource, AutoCloseable {
             try {
                 IndexCopy copy = found.copy().orElseThrow();
                 room.make(new DataSize(copy.octets()));
-                read(copy, into);
+                read(account, copy, into);
                 fetched.increment();
                 log.atInfo()
                         .addKeyValue("account", account)
@@ -144,12 +144,13 @@ public final class CopyReader implements IndexSource, AutoCloseable {
      * Downloads all files. The file that lists the others gets its name last, so that an incomplete
      * download is no index.
      */
-    private void read(IndexCopy copy, Directory into) throws IOException {
+    private void read(AccountId account, IndexCopy copy, Directory into) throws IOException {
         List<CompletableFuture<String>> reading = new ArrayList<>();
         for (IndexFile file : copy.files()) {
             boolean isLast = file.name().startsWith(LuceneFiles.SEGMENTS);
             String name = isLast ? LuceneFiles.PENDING + file.name() : file.name();
-            reading.add(CompletableFuture.supplyAsync(() -> read(file, name, into), threads));
+            reading.add(
+                    CompletableFuture.supplyAsync(() -> read(account, file, name, into), threads));
         }
         List<String> names = await(reading);
         into.sync(names);
@@ -161,9 +162,10 @@ public final class CopyReader implements IndexSource, AutoCloseable {
         into.syncMetaData();
     }
 
-    private String read(IndexFile file, String name, Directory into) {
+    private String read(AccountId account, IndexFile file, String name, Directory into) {
         try (IndexOutput out = into.createOutput(name, IOContext.READONCE)) {
             store.read(
+                    account,
                     file.blob(),
                     file.size(),
                     piece -> {

@@ -26,7 +26,7 @@ public interface CopyStore {
      * Writes a piece of a reserved blob. All pieces but the last have {@link
      * io.culver.search.limits.SearchLimits#COPY_PIECE} octets.
      */
-    void write(BlobId blob, long offset, Octets piece);
+    void write(AccountId account, BlobId blob, long offset, Octets piece);
 
     /**
      * Replaces the account's copy and returns its new version; absent if the version has changed.
@@ -39,7 +39,7 @@ public interface CopyStore {
      * @throws io.culver.model.MailException NO_SUCH_MESSAGE if the file was deleted, CORRUPTION if
      *     it is damaged
      */
-    void read(BlobId blob, DataSize size, Sink sink) throws IOException;
+    void read(AccountId account, BlobId blob, DataSize size, Sink sink) throws IOException;
 
     /**
      * Reads the chunk of a file at a multiple of {@link
@@ -47,7 +47,7 @@ public interface CopyStore {
      *
      * @throws IOException if the store can read only whole files
      */
-    Octets readChunk(BlobId blob, DataSize size, long offset) throws IOException;
+    Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) throws IOException;
 
     /**
      * Deletes an account's copy. If a version is given, deletes the copy only if it has this

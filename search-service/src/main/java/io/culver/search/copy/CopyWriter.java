@@ -78,7 +78,7 @@ final class CopyWriter {
         }
         for (int i = 0; i < missing.size(); i++) {
             IndexFile file = missing.get(i).at(plan.get().blobs().get(i));
-            write(snapshot.directory(), file);
+            write(account, snapshot.directory(), file);
             files.add(file);
         }
         var copy = new IndexCopy(snapshot.format(), snapshot.indexedSeq(), files);
@@ -86,13 +86,13 @@ final class CopyWriter {
         return isInstalled ? Outcome.RENEWED : Outcome.LOST;
     }
 
-    private void write(Directory directory, IndexFile file) throws IOException {
+    private void write(AccountId account, Directory directory, IndexFile file) throws IOException {
         try (IndexInput in = directory.openInput(file.name(), IOContext.READONCE)) {
             for (long at = 0; at < in.length(); at += SearchLimits.COPY_PIECE) {
                 byte[] piece = new byte[(int) Math.min(in.length() - at, SearchLimits.COPY_PIECE)];
                 in.readBytes(piece, 0, piece.length);
                 rate.pause(piece.length);
-                store.write(file.blob(), at, Octets.wrap(piece));
+                store.write(account, file.blob(), at, Octets.wrap(piece));
             }
         }
     }

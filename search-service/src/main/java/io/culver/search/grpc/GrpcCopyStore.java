@@ -58,7 +58,10 @@ public final class GrpcCopyStore implements CopyStore {
 
     @Override
     public Optional<Plan> plan(AccountId account, Optional<UUID> version, List<DataSize> sizes) {
-        var request = PlanIndexRequest.newBuilder().setAccountId(IdCodec.encode(account));
+        var request =
+                PlanIndexRequest.newBuilder()
+                        .setAllowsBucket(true)
+                        .setAccountId(IdCodec.encode(account));
         version.ifPresent(it -> request.setVersion(IdCodec.encode(it)));
         sizes.forEach(size -> request.addFilesBuilder().setOctets(size.octets()));
         var plan = change(() -> of(account).plan(request.build()));
@@ -68,9 +71,10 @@ public final class GrpcCopyStore implements CopyStore {
     }
 
     @Override
-    public void write(BlobId blob, long offset, Octets piece) {
+    public void write(AccountId account, BlobId blob, long offset, Octets piece) {
         var request =
                 WriteIndexRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
                         .setBlobId(IdCodec.encode(blob))
                         .setOffset(offset)
                         .setOctets(OctetsCodec.encode(piece))
@@ -90,9 +94,10 @@ public final class GrpcCopyStore implements CopyStore {
     }
 
     @Override
-    public void read(BlobId blob, DataSize size, Sink sink) throws IOException {
+    public void read(AccountId account, BlobId blob, DataSize size, Sink sink) throws IOException {
         var request =
                 ReadIndexRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
                         .setBlobId(IdCodec.encode(blob))
                         .setOctets(size.octets())
                         .build();
@@ -108,9 +113,11 @@ public final class GrpcCopyStore implements CopyStore {
     }
 
     @Override
-    public Octets readChunk(BlobId blob, DataSize size, long offset) throws IOException {
+    public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset)
+            throws IOException {
         var request =
                 ReadIndexRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
                         .setBlobId(IdCodec.encode(blob))
                         .setOctets(size.octets())
                         .setChunkOffset(offset)

@@ -251,8 +251,8 @@ class CopiesTest {
         }
 
         @Override
-        public void write(BlobId blob, long offset, Octets piece) {
-            copies.write(blob, offset, piece);
+        public void write(AccountId account, BlobId blob, long offset, Octets piece) {
+            copies.write(account, blob, offset, piece);
         }
 
         @Override
@@ -264,13 +264,14 @@ class CopiesTest {
         }
 
         @Override
-        public void read(BlobId blob, DataSize size, Sink sink) throws IOException {
-            copies.read(blob, size, sink);
+        public void read(AccountId account, BlobId blob, DataSize size, Sink sink)
+                throws IOException {
+            copies.read(account, blob, size, sink);
         }
 
         @Override
-        public Octets readChunk(BlobId blob, DataSize size, long offset) {
-            return copies.readChunk(blob, size, offset);
+        public Octets readChunk(AccountId account, BlobId blob, DataSize size, long offset) {
+            return copies.readChunk(account, blob, size, offset);
         }
 
         @Override

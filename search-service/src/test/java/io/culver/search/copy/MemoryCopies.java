@@ -77,7 +77,7 @@ public class MemoryCopies implements CopyStore {
     }
 
     @Override
-    public synchronized void write(BlobId blob, long offset, Octets piece) {
+    public synchronized void write(AccountId account, BlobId blob, long offset, Octets piece) {
         writes++;
         pieces(blob).put(offset, piece);
     }
@@ -92,7 +92,7 @@ public class MemoryCopies implements CopyStore {
     }
 
     @Override
-    public void read(BlobId blob, DataSize size, Sink sink) throws IOException {
+    public void read(AccountId account, BlobId blob, DataSize size, Sink sink) throws IOException {
         List<Octets> pieces;
         synchronized (this) {
             pieces = List.copyOf(pieces(blob).values());
@@ -103,7 +103,8 @@ public class MemoryCopies implements CopyStore {
     }
 
     @Override
-    public synchronized Octets readChunk(BlobId blob, DataSize size, long offset) {
+    public synchronized Octets readChunk(
+            AccountId account, BlobId blob, DataSize size, long offset) {
         int skipped = (int) (offset % SearchLimits.COPY_PIECE);
         byte[] piece = pieces(blob).getOrDefault(offset - skipped, Octets.EMPTY).toArray();
         int end = Math.min(piece.length, skipped + SearchLimits.COPY_CHUNK);

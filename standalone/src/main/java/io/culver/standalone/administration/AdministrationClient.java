@@ -294,15 +294,21 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
                 : Optional.empty();
     }
 
-    /** Copies the embedded store to a new directory on this machine. */
-    public void backUp(Path directory) {
+    /**
+     * Copies the embedded store to a new directory on this machine. Returns until when the copy can
+     * be restored, if it needs a bucket.
+     */
+    public Optional<Instant> backUp(Path directory) {
         var request =
                 BackUpRequest.newBuilder().setDirectory(directory.toAbsolutePath().toString());
-        var _ =
+        var response =
                 ServiceCalls.change(() ->
                         AdministrationGrpc.newBlockingStub(channel)
                                 .withDeadlineAfter(ServiceCalls.SILENCE)
                                 .backUp(request.build()));
+        return response.hasRestorableUntilMilliseconds()
+                ? Optional.of(Instant.ofEpochMilli(response.getRestorableUntilMilliseconds()))
+                : Optional.empty();
     }
 
     private AdministrationGrpc.AdministrationBlockingStub calls() {

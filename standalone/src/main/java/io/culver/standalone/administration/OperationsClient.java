@@ -5,6 +5,7 @@ import io.culver.mailbox.operation.api.Description;
 import io.culver.mailbox.operation.api.Operation;
 import io.culver.mailbox.operation.api.OperationType;
 import io.culver.mailbox.operation.api.RecordJson;
+import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
@@ -16,6 +17,8 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.Iterator;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 
 /** Runs operations at the running service. */
 public final class OperationsClient {
@@ -41,6 +44,32 @@ public final class OperationsClient {
                 return result.cast(new EarlierCalls(channel, deadline).run(operation));
             }
         });
+    }
+
+    /**
+     * Runs an operation that reports progress, for as long as it does. Passes on each result that
+     * differs from the one before.
+     */
+    public <R extends Record> void follow(Operation<R> operation, Consumer<R> results) {
+        var headers = new Metadata();
+        headers.put(OperationsGrpcService.ACTION, operation.audit().action());
+        var request =
+                RunRequest.newBuilder()
+                        .setOperation(OperationType.of(operation).name())
+                        .setArguments(RecordJson.write(operation));
+        var last = new AtomicReference<>("");
+        Responses.takeAll(
+                OperationsGrpc.newBlockingV2Stub(channel)
+                        .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers))
+                        .run(request.build()),
+                ServiceCalls.SILENCE,
+                response -> {
+                    if (!response.getResult().equals(last.getAndSet(response.getResult()))) {
+                        results.accept(
+                                RecordJson.readResult(
+                                        OperationType.resultOf(operation), response.getResult()));
+                    }
+                });
     }
 
     private String call(String name, Operation<?> operation, Duration deadline) {

@@ -1,13 +1,18 @@
 package io.culver.standalone.backup;
 
+import io.culver.mailbox.objects.ObjectStorage;
+import io.culver.mailbox.objects.access.ObjectEnvironment;
+import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.mailbox.restore.RestoredStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
 import io.culver.standalone.administration.MessageCount;
 import io.culver.standalone.administration.PackedAccount;
+import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -17,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -62,12 +68,21 @@ public final class AccountFromBackup {
     /**
      * Writes the account into a file.
      *
+     * @param objects the buckets, which are only read
      * @return the number of its messages that are damaged or missing
      */
-    public long pack(LoginName login, PackedAccount file, MessageCount count)
+    public long pack(
+            LoginName login,
+            PackedAccount file,
+            MessageCount count,
+            Optional<ObjectsConfig> objects)
             throws IOException, InterruptedException {
         Plan plan = manifest.plan();
         BackupFiles files = BackupFiles.of(manifest, directory);
+        if (objects.isEmpty() && BackupExpiry.read(directory).isPresent()) {
+            throw new BackupException(
+                    "old mail of this backup is in a bucket: give --config a file with culver.objects");
+        }
         var _ = program.agent();
         progress.step("opening the backup of cluster '%s'".formatted(plan.cluster()));
         try (var node = new TemporaryCassandra(program, plan.partitioner())) {
@@ -84,7 +99,11 @@ public final class AccountFromBackup {
                     ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
                 var restored =
                         new RestoredStore(
-                                store, store.accounts(), opened.rows(), plan.begun(), threads);
+                                objects.map(it -> withBuckets(store, it, threads)).orElse(store),
+                                store.accounts(),
+                                opened.rows(),
+                                plan.begun(),
+                                threads);
                 file.writeParts(
                         out ->
                                 restored.read(
@@ -93,6 +112,19 @@ public final class AccountFromBackup {
             }
             return damaged.get();
         }
+    }
+
+    private static Store withBuckets(Store store, ObjectsConfig objects, Executor threads) {
+        return new ObjectStorage(
+                        ObjectEnvironment.of(
+                                objects,
+                                store,
+                                Clock.systemUTC(),
+                                new SecureRandom(),
+                                _ -> {},
+                                threads,
+                                new SimpleMeterRegistry()))
+                .store();
     }
 
     /**

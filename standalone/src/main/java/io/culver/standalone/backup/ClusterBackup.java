@@ -3,9 +3,12 @@ package io.culver.standalone.backup;
 import io.culver.accounts.store.Deletion;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.limits.BackupLimits;
+import io.culver.mailbox.objects.access.ParcelRecords;
+import io.culver.mailbox.objects.domain.Installation;
 import io.culver.mailbox.restore.DeletionsMeanwhile;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
@@ -14,10 +17,12 @@ import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -43,8 +48,16 @@ public final class ClusterBackup {
      * What a backup knows before its first snapshot.
      *
      * @param deleted all records of deleted accounts
+     * @param returns how often a return from the bucket has begun
      */
-    record Beginning(Plan plan, List<StoredDeletion> deleted) {}
+    record Beginning(Plan plan, List<StoredDeletion> deleted, int returns) {}
+
+    /** What the store has recorded at one moment. */
+    private record Recorded(List<Deletion> deleted, Optional<Installation> objects) {
+        int returns() {
+            return objects.map(Installation::returns).orElse(0);
+        }
+    }
 
     public ClusterBackup(CassandraConfig config, Path directory, Progress progress) {
         this.config = config;
@@ -143,6 +156,7 @@ public final class ClusterBackup {
             throw new BackupException("%s exists already", directory);
         }
         Plan plan;
+        Recorded recorded;
         try (var cluster = new ClusterSurvey(config)) {
             List<Member> nodes = cluster.members(); // first, as it names a node that is down
             List<Integer> schema = cluster.schemaVersions();
@@ -155,31 +169,48 @@ public final class ClusterBackup {
                         "a newer version of Culver has upgraded keyspace %s: take the backup with that version",
                         config.keyspace());
             }
+            long milliseconds = cluster.now().toEpochMilli();
+            recorded = recorded(); // adds the tables of this version
             plan =
                     new Plan(
                             UUID.randomUUID(),
                             cluster.name(),
                             cluster.partitioner(),
                             config.keyspace(),
-                            cluster.now().toEpochMilli(),
-                            schema,
+                            milliseconds,
+                            cluster.schemaVersions(),
                             cluster.tables(),
                             nodes);
         }
-        var beginning = new Beginning(plan, StoredDeletion.of(deletions()));
+        var beginning =
+                new Beginning(plan, StoredDeletion.of(recorded.deleted()), recorded.returns());
         for (Member node : plan.nodes()) {
             PrivateFiles.createDirectories(directory.resolve(node.address()));
         }
         return beginning;
     }
 
-    private List<Deletion> deletions() {
+    /**
+     * A return drops labels after it has written rows, so its mail could be in neither snapshot.
+     */
+    private Recorded recorded() {
         List<Deletion> all = new ArrayList<>();
         try (Store store =
                 CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
             store.accounts().directory().forEachDeletion(all::add);
+            Optional<Installation> objects =
+                    new ParcelRecords(store.parcels(), new SecureRandom()).installation();
+            if (objects.filter(it -> it.direction() == Installation.Direction.RETURNING)
+                    .isPresent()) {
+                throw returning();
+            }
+            return new Recorded(all, objects);
         }
-        return all;
+    }
+
+    private static BackupException returning() {
+        return new BackupException(
+                "mail is being returned from the bucket: take a backup when 'culver objects return' has ended");
     }
 
     /** A node that has joined has rows that no snapshot may have. */
@@ -196,8 +227,15 @@ public final class ClusterBackup {
                         "nodes have joined or left the cluster since the backup began: take another one");
             }
         }
+        Recorded now = recorded();
+        if (now.returns() != beginning.returns()) {
+            throw returning();
+        }
+        now.objects()
+                .flatMap(it -> it.restorableUntil(plan.begun()))
+                .ifPresent(it -> BackupExpiry.write(directory, it));
         return DeletionsMeanwhile.between(
-                beginning.deleted().stream().map(StoredDeletion::deletion).toList(), deletions());
+                beginning.deleted().stream().map(StoredDeletion::deletion).toList(), now.deleted());
     }
 
     private void checkRoom(Plan plan, NodeCommands commands) throws IOException {

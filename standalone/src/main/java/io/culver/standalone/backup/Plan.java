@@ -28,17 +28,20 @@ record Plan(
         List<ClusterSurvey.Member> nodes) {
     /**
      * The order of the snapshots. What a row refers to was written before it and is deleted much
-     * later, so it is in a later step. All other tables are in the last one, after the chunks: so
-     * metas show which chunks the logs do not know.
+     * later, so it is in a later step. All other tables follow the chunks: so metas show which
+     * chunks the logs do not know. Labels are last: they have all octets whose rows were deleted
+     * before.
      */
     private static final List<Set<String>> ORDER =
             List.of(
                     Set.of("login", "account_name", "credential"),
                     Set.of("account_log"),
                     Set.of("account_object", "index_manifest"),
-                    Set.of("blob_chunk"));
+                    Set.of("blob_chunk"),
+                    Set.of(),
+                    Set.of("parcel"));
 
-    static final int STEPS = ORDER.size() + 1;
+    static final int STEPS = ORDER.size();
 
     /** Tables that a restore does not load: the new keyspace has its own, and no sessions. */
     private static final Set<String> NOT_LOADED =
@@ -54,7 +57,7 @@ record Plan(
         return IntStream.range(0, ORDER.size())
                         .filter(it -> ORDER.get(it).contains(table))
                         .findFirst()
-                        .orElse(ORDER.size())
+                        .orElse(ORDER.indexOf(Set.of()))
                 + 1;
     }
 

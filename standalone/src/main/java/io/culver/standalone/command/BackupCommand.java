@@ -5,6 +5,7 @@ import io.culver.model.MailException;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.ClusterBackup;
 import io.culver.standalone.backup.NodeCommands;
+import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -88,15 +90,16 @@ public final class BackupCommand implements Callable<Integer> {
             return new ClusterBackup(cassandra.get(), directory, progress)
                     .script(new NodeCommands("ssh {}", nodetool), finishing());
         }
+        Optional<Instant> until;
         try (AdministrationClient client = service.connect()) {
-            client.backUp(directory);
+            until = client.backUp(directory);
         }
         if (isTemporary(directory.toAbsolutePath().normalize()) && Files.notExists(directory)) {
             throw new MailException(
                     MailError.CANNOT,
                     "the service has a temporary directory of its own, in which the copy is lost when it stops: give another place, such as /var/backups/culver");
         }
-        return List.of("store copied to " + directory);
+        return with("store copied to " + directory, until);
     }
 
     /** Systemd's {@code PrivateTmp=} replaces these directories for a service. */
@@ -111,8 +114,14 @@ public final class BackupCommand implements Callable<Integer> {
         return words;
     }
 
-    private List<String> whole(Instant begun) {
-        return List.of(
-                "%s is whole: it has %s".formatted(directory, BackupProgress.allBefore(begun)));
+    private List<String> whole(Instant begun) throws IOException {
+        return with(
+                "%s is whole: it has %s".formatted(directory, BackupProgress.allBefore(begun)),
+                BackupExpiry.read(directory));
+    }
+
+    private static List<String> with(String line, Optional<Instant> until) {
+        return Stream.concat(Stream.of(line), until.map(BackupProgress::restorableUntil).stream())
+                .toList();
     }
 }

@@ -26,6 +26,12 @@ final class BackupProgress implements Progress {
         lines.print(line);
     }
 
+    /** The words for a backup that needs a bucket. */
+    static String restorableUntil(Instant time) {
+        return "its old mail is in the bucket: it can be restored until "
+                + time.truncatedTo(ChronoUnit.SECONDS);
+    }
+
     /** The words for what a backup has. */
     static String allBefore(Instant begun) {
         return "every change acknowledged before " + begun.truncatedTo(ChronoUnit.SECONDS);

@@ -1,12 +1,16 @@
 package io.culver.standalone.command;
 
+import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.EnvironmentVariables;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.Buckets;
 import io.culver.standalone.server.Stores;
 import io.culver.storage.cassandra.CassandraConfig;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -27,12 +31,23 @@ final class ClusterOption {
 
     /** Absent unless the file or environment variables make Cassandra the store. */
     Optional<CassandraConfig> find() throws IOException {
+        return Stores.cassandra(values());
+    }
+
+    /** Absent unless they name a bucket. The caller closes the buckets. */
+    Optional<ObjectsConfig> objects() throws IOException {
+        try (Settings settings = Settings.of(values())) {
+            return Buckets.open(settings.objects(), Clock.systemUTC());
+        }
+    }
+
+    private Map<String, Object> values() throws IOException {
         Map<String, Object> values = new HashMap<>();
         if (file != null) {
             values.putAll(ConfigFile.read(file));
         }
         values.putAll(EnvironmentVariables.keys(System.getenv()));
-        return Stores.cassandra(values);
+        return values;
     }
 
     CassandraConfig require() throws IOException {

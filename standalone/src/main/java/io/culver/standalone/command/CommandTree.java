@@ -31,6 +31,7 @@ public final class CommandTree {
                     GroupCommand.class,
                     ImportCommand.class,
                     ExportCommand.class,
+                    ObjectsCommand.class,
                     BackupCommand.class,
                     RestoreCommand.class,
                     RecoverCommand.class,

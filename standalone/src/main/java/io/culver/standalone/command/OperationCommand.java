@@ -106,7 +106,11 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     private <R extends Record> void run(OperationsClient client, Operation<R> operation) {
-        operation.print(client.run(operation), this);
+        if (type.description().reportsProgress()) {
+            client.follow(operation, it -> operation.print(it, this));
+        } else {
+            operation.print(client.run(operation), this);
+        }
     }
 
     /** One, or one for each value of an argument that repeats. */

@@ -1,10 +1,12 @@
 package io.culver.standalone.command;
 
+import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.standalone.administration.AccountMoves;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.PackedAccount;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;
+import io.culver.storage.bucket.Bucket;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -91,7 +93,13 @@ final class PackAccountCommand implements Callable<Integer> {
                         new CassandraProgram(cassandra, java),
                         new BackupProgress(spec.commandLine().getErr()));
         source.requireCluster(cluster.find(), Optional.ofNullable(origin));
-        long damaged = source.pack(account.login(), new PackedAccount(file), count);
+        Optional<ObjectsConfig> objects = cluster.objects();
+        long damaged;
+        try {
+            damaged = source.pack(account.login(), new PackedAccount(file), count, objects);
+        } finally {
+            objects.ifPresent(it -> it.buckets().forEach(Bucket::close));
+        }
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 "account %s packed into %s, with %s"

@@ -1,9 +1,11 @@
 package io.culver.standalone.command;
 
 import io.culver.standalone.backup.ClusterRestore;
+import io.culver.storage.BackupExpiry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +61,13 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         out.println(
                 "start a mailbox node, and run 'culver account verify --all --content' and 'culver account resync --all'");
+        BackupExpiry.read(directory)
+                .ifPresent(it ->
+                        out.println(
+                                "old mail is in the bucket, which %s all of it until %s; if this cluster replaces the other, run 'culver objects adopt'"
+                                        .formatted(
+                                                it.isAfter(Instant.now()) ? "keeps" : "has kept",
+                                                it)));
         out.flush();
         return result.damaged() == 0 ? 0 : 1;
     }

@@ -94,6 +94,7 @@ public final class Settings implements AutoCloseable {
                         LdapSettings.class,
                         EmbeddedSettings.class,
                         CassandraSettings.class,
+                        ObjectSettings.class,
                         AdministrationSettings.class,
                         ManagementSettings.class,
                         TracingSettings.class)) {
@@ -167,6 +168,10 @@ public final class Settings implements AutoCloseable {
 
     public CassandraSettings cassandra() {
         return bound(CassandraSettings.class);
+    }
+
+    public ObjectSettings objects() {
+        return bound(ObjectSettings.class);
     }
 
     public AdministrationSettings administration() {

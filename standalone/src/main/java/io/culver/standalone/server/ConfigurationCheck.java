@@ -3,9 +3,11 @@ package io.culver.standalone.server;
 import io.culver.file.PrivateFiles;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Settings;
+import io.culver.storage.bucket.Bucket;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -27,6 +29,8 @@ public final class ConfigurationCheck {
             settings.readAll();
             checkData(Path.of(settings.server().data()));
             Stores.check(settings);
+            Buckets.open(settings.objects(), Clock.systemUTC())
+                    .ifPresent(it -> it.buckets().forEach(Bucket::close));
             Map.of(
                             "culver.imap.port", settings.imap().port(),
                             "culver.imap.tls-port", settings.imap().tlsPort(),
@@ -45,6 +49,7 @@ public final class ConfigurationCheck {
         try {
             harmless.put("culver.data", data.toString());
             harmless.put("culver.store", "memory");
+            harmless.keySet().removeIf(it -> it.startsWith("culver.objects."));
             harmless.put("culver.warm-up", false);
             harmless.put("culver.lmtp.socket", "");
             CulverServer.start(Settings.of(harmless)).close();

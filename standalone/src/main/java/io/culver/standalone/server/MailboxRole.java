@@ -1,12 +1,12 @@
 package io.culver.standalone.server;
 
 import io.culver.accounts.AccountsConfig;
-import io.culver.accounts.credential.SealingKeys;
 import io.culver.accounts.history.Countries;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
+import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
@@ -24,11 +24,8 @@ import io.grpc.Server;
 import io.grpc.ServerCredentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
@@ -112,6 +109,8 @@ final class MailboxRole {
     private MailboxServiceConfig config() {
         MailboxSettings mailbox = settings.mailbox();
         QuotaLimits quota = settings.quota().limits();
+        Optional<ObjectsConfig> objects = Buckets.open(settings.objects(), process.clock());
+        objects.ifPresent(it -> it.buckets().forEach(closers::add));
         try {
             var accounts =
                     new AccountsConfig(
@@ -120,28 +119,18 @@ final class MailboxRole {
                             settings.accounts().checkedDomain(),
                             LoginConfigs.usesScram(settings.login()),
                             countries(mailbox.countryDatabase()),
-                            keys(mailbox.credentialKeys()));
+                            KeyFiles.read(
+                                    "culver.mailbox.credential-keys", mailbox.credentialKeys()));
             return new MailboxServiceConfig(
                     accounts,
                     MailboxServiceConfig.heapShare(mailbox.accountHeapPercent()),
                     mailbox.retention(),
                     mailbox.sweptAccountsPerSecond(),
                     mailbox.scannedMessages(),
-                    quota);
+                    quota,
+                    objects);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
-        }
-    }
-
-    private static SealingKeys keys(String file) {
-        try {
-            List<String> lines = file.isEmpty() ? List.of() : Files.readAllLines(Path.of(file));
-            return SealingKeys.parse(lines, new SecureRandom());
-        } catch (IOException | IllegalArgumentException e) {
-            throw new ConfigurationException(
-                    "culver.mailbox.credential-keys: %s does not have keys of 32 octets in base64 (%s)"
-                            .formatted(file, e.getMessage()),
-                    e);
         }
     }
 

@@ -45,7 +45,14 @@ final class SchemaMigrator {
                     "V009__home.cql",
                     "V010__small_message.cql",
                     "V011__retention.cql",
-                    "V012__sort_keys.cql");
+                    "V012__sort_keys.cql",
+                    "V013__parcel.cql");
+
+    /**
+     * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},
+     * so versions without buckets refuse to start.
+     */
+    static final int NEEDS_BUCKET = 4;
 
     private static final int FIRST_ADDITION = 1_001;
 
@@ -111,7 +118,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(FILES.size() + 1).isPresent()) {
+        if (versions.find(NEEDS_BUCKET + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -122,7 +129,7 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= FILES.size())
+        return (version >= 1 && version <= NEEDS_BUCKET)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == RESTORING;

@@ -27,6 +27,9 @@ final class DataDirectory {
      */
     private static final int EARLIEST = 2;
 
+    /** Added to either format while some mail may be in a bucket only. */
+    private static final int WITH_BUCKET = 2;
+
     private static final String PREFIX = "culver-store ";
 
     /** The last format whose file was not synced, so that a power cut could leave it empty. */
@@ -40,7 +43,7 @@ final class DataDirectory {
     static boolean prepare(Path directory) throws IOException {
         Path format = directory.resolve("FORMAT");
         if (Files.notExists(format) && Files.notExists(database(directory))) {
-            create(directory, true);
+            create(directory, true, false);
         }
         if (Files.exists(format) && text(format).chars().allMatch(it -> it == 0)) {
             log.atWarn()
@@ -50,19 +53,24 @@ final class DataDirectory {
         }
         int found = check(format, Files.notExists(format) ? "" : text(format).strip());
         PrivateFiles.createDirectories(database(directory));
-        return found == FORMAT;
+        return found == FORMAT || found == FORMAT + WITH_BUCKET;
     }
 
-    /** Creates a directory without a database. */
-    static void create(Path directory, boolean isLatest) throws IOException {
+    static boolean needsBucket(Path directory) throws IOException {
+        Path format = directory.resolve("FORMAT");
+        return check(format, text(format).strip()) > FORMAT;
+    }
+
+    /** Creates a directory without a database, or replaces its format. */
+    static void create(Path directory, boolean isLatest, boolean needsBucket) throws IOException {
         PrivateFiles.createDirectories(directory);
-        PrivateFiles.write(
-                directory.resolve("FORMAT"), PREFIX + (isLatest ? FORMAT : EARLIEST) + "\n");
+        int format = (isLatest ? FORMAT : EARLIEST) + (needsBucket ? WITH_BUCKET : 0);
+        PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + format + "\n");
     }
 
     /** Gives a store the latest format. No row changes, as those of all formats are read. */
     static void upgrade(Path directory) throws IOException {
-        create(directory, true);
+        create(directory, true, needsBucket(directory));
         log.atInfo()
                 .addKeyValue("format", FORMAT)
                 .log("Store has a new format, which earlier versions refuse");
@@ -78,10 +86,10 @@ final class DataDirectory {
                 format.matches(PREFIX + "[0-9]{1,9}")
                         ? Integer.parseInt(format.substring(PREFIX.length()))
                         : 0;
-        if (found > FORMAT) {
+        if (found > FORMAT + WITH_BUCKET) {
             throw new UnusableStoreException(
                     "data directory %s was written by a newer Culver (format %d, this one reads %d): run that version; if there was none, %s is damaged"
-                            .formatted(file.getParent(), found, FORMAT, file));
+                            .formatted(file.getParent(), found, FORMAT + WITH_BUCKET, file));
         }
         if (found < EARLIEST) {
             throw new UnusableStoreException(

@@ -4,6 +4,7 @@ import io.culver.file.DurableFiles;
 import io.culver.file.PrivateFiles;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.NeedsBucket;
 import io.culver.storage.StoreBackup;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -19,8 +20,10 @@ public final class EmbeddedBackup implements StoreBackup {
             "that of the Debian package may write below /var/backups/culver";
 
     private final Database database;
+    private final NeedsBucket needsBucket;
 
-    public EmbeddedBackup(Database database) {
+    public EmbeddedBackup(Database database, NeedsBucket needsBucket) {
+        this.needsBucket = needsBucket;
         this.database = database;
     }
 
@@ -32,8 +35,11 @@ public final class EmbeddedBackup implements StoreBackup {
         Path part = directory.resolveSibling(directory.getFileName() + ".part");
         try {
             PrivateFiles.deleteDirectory(part);
-            DataDirectory.create(part, database.hasLatestFormat());
+            DataDirectory.create(part, database.hasLatestFormat(), needsBucket.isSet());
             database.copyTo(DataDirectory.database(part));
+            if (needsBucket.isSet()) { // maybe only since the copy began
+                DataDirectory.create(part, database.hasLatestFormat(), true);
+            }
             DurableFiles.rename(part, directory);
         } catch (IOException e) {
             discard(part);

@@ -34,7 +34,9 @@ public enum SmallTable {
     /** See {@code EmbeddedMessageStore}. */
     SORT_KEYS(14),
     /** See {@code EmbeddedMessageStore}. */
-    OVERVIEW(15);
+    OVERVIEW(15),
+    /** See {@code EmbeddedParcelRows}. */
+    PARCEL(16);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

@@ -1,5 +1,6 @@
 package io.culver.mailbox.codec.meta;
 
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.MessageMeta;
@@ -12,5 +13,10 @@ import io.culver.model.MessageMeta;
 public record Blob(BlobId id, DataSize size) {
     public static Blob of(MessageMeta meta) {
         return new Blob(meta.blob(), meta.size());
+    }
+
+    /** The number of its chunks. */
+    public int chunks() {
+        return Math.toIntExact(Math.ceilDiv(size.octets(), MailboxLimits.CHUNK_OCTETS));
     }
 }

@@ -11,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.MetaPart;
+import io.culver.model.Octets;
 import io.culver.model.PartialMeta;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MetaCodec;
@@ -51,6 +52,11 @@ public final class StoredMeta {
     /** Encodes a meta to be stored for this content, in a frame that detects damage and mix-ups. */
     public static byte[] seal(AccountId account, EmailId email, MessageMeta meta) {
         return ChecksummedFrame.seal(MetaCodec.encode(meta), place(account, email)).shared();
+    }
+
+    /** This meta as {@link #seal} returns it. */
+    public Octets sealed(AccountId account, EmailId email) {
+        return ChecksummedFrame.seal(stored, place(account, email));
     }
 
     /** What {@link #seal} returned, with only the parts for a list of messages: about an eighth. */

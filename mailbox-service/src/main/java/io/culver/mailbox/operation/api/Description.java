@@ -19,4 +19,7 @@ public @interface Description {
 
     /** Whether it can take minutes instead of seconds. */
     boolean takesLong() default false;
+
+    /** Whether it can take any time, and reports results on the way, of which each is shown. */
+    boolean reportsProgress() default false;
 }

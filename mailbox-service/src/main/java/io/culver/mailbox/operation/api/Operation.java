@@ -1,5 +1,7 @@
 package io.culver.mailbox.operation.api;
 
+import java.util.function.Consumer;
+
 /**
  * Something that an operator can do: a record with a {@link Description}, whose components are the
  * {@link Argument}s.
@@ -13,6 +15,14 @@ public interface Operation<R extends Record> {
 
     /** Does the work, on a mailbox node. Refuses with a {@link io.culver.model.MailException}. */
     R run(Services on);
+
+    /**
+     * The same for an operation that {@link Description#reportsProgress}. Ends if {@code progress}
+     * throws.
+     */
+    default R run(Services on, Consumer<R> progress) {
+        return run(on);
+    }
 
     /** Shows the result, in the process of the command. */
     void print(R result, Output out);

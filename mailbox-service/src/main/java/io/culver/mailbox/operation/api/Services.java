@@ -3,11 +3,24 @@ package io.culver.mailbox.operation.api;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.watch.DialogueFollowers;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.util.Optional;
 
 /** The objects of a mailbox node that operations work on. */
 public record Services(
         Accounts accounts,
         RevokedLogins logins,
         RestoreMail restoreMail,
-        DialogueFollowers dialogues) {}
+        DialogueFollowers dialogues,
+        Optional<ObjectCommands> objects) {
+    /** Fails with {@code CANNOT} if the node has no bucket. */
+    public ObjectCommands requireObjects() {
+        return objects.orElseThrow(() ->
+                new MailException(
+                        MailError.CANNOT,
+                        "no bucket is configured: set culver.objects.endpoint and bucket"));
+    }
+}

@@ -3,6 +3,7 @@ package io.culver.mailbox.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.model.BlobId;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Table {@code blob_chunk}: the octets of messages and of search index files, written once. A
@@ -68,10 +70,16 @@ final class BlobChunkTable {
 
     /** Deletes the chunks below {@code chunks}, with one range delete per partition. */
     void delete(BlobId blob, int chunks) {
-        client.all(
-                IntStream.range(0, Math.ceilDiv(chunks, PART_CHUNKS))
-                        .mapToObj(part -> of(delete, blob, part, chunks))
-                        .toList());
+        client.all(deletions(blob, chunks).toList());
+    }
+
+    void deleteAll(Collection<Blob> blobs) {
+        client.all(blobs.stream().flatMap(it -> deletions(it.id(), it.chunks())).toList());
+    }
+
+    private Stream<BoundStatement> deletions(BlobId blob, int chunks) {
+        return IntStream.range(0, Math.ceilDiv(chunks, PART_CHUNKS))
+                .mapToObj(part -> of(delete, blob, part, chunks));
     }
 
     private static BoundStatement of(

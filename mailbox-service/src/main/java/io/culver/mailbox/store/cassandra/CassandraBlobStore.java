@@ -10,9 +10,12 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -21,13 +24,17 @@ final class CassandraBlobStore implements BlobStore {
     private final BlobChunkTable table;
     private final MessageMetaTable metas;
     private final Predicate<DataSize> isBesideMeta;
-    private final RecentRows<Key> recent = new RecentRows<>();
+    private final RecentRows<Key> recent;
 
     /**
      * @param isBesideMeta whether new messages of a size have their octets beside their metas
      */
     CassandraBlobStore(
-            BlobChunkTable table, MessageMetaTable metas, Predicate<DataSize> isBesideMeta) {
+            BlobChunkTable table,
+            MessageMetaTable metas,
+            Predicate<DataSize> isBesideMeta,
+            boolean isCached) {
+        this.recent = new RecentRows<>(isCached);
         this.table = table;
         this.metas = metas;
         this.isBesideMeta = isBesideMeta;
@@ -40,6 +47,11 @@ final class CassandraBlobStore implements BlobStore {
         CallSizes.checkChunk(octets);
         table.insert(blob, chunk, octets);
         recent.add(new Key(blob, chunk), octets);
+    }
+
+    @Override
+    public BlobStore uncached() {
+        return new CassandraBlobStore(table, metas, isBesideMeta, false);
     }
 
     /** Caches the only chunk of a message that was written beside its meta. */
@@ -121,5 +133,20 @@ final class CassandraBlobStore implements BlobStore {
     public void delete(BlobId blob, int chunks) {
         IntStream.range(0, chunks).forEach(it -> recent.deleted(new Key(blob, it)));
         table.delete(blob, chunks);
+    }
+
+    /** Finds out first which are beside their metas, so that each message costs one tombstone. */
+    @Override
+    public void deleteOctets(AccountId account, Map<EmailId, Blob> messages) {
+        Set<EmailId> beside = metas.withOctets(account, messages.keySet());
+        List<Blob> others = new ArrayList<>();
+        messages.forEach((email, blob) -> {
+            IntStream.range(0, blob.chunks()).forEach(it -> recent.deleted(new Key(blob.id(), it)));
+            if (!beside.contains(email)) {
+                others.add(blob);
+            }
+        });
+        metas.deleteOctets(account, beside);
+        table.deleteAll(others);
     }
 }

@@ -30,7 +30,7 @@ final class CassandraMessageStore implements MessageStore {
     private final SortKeysTable sortKeys;
     private final CassandraBlobStore blobs;
     private final Predicate<DataSize> isBesideMeta;
-    private final RecentRows<Key> recent = new RecentRows<>();
+    private final RecentRows<Key> recent = new RecentRows<>(true);
 
     /**
      * @param blobs caches the octets of new messages

@@ -47,13 +47,14 @@ public final class CassandraStore {
         var metas = new MessageMetaTable(client);
         Predicate<DataSize> isBesideMeta =
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
-        var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta);
+        var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
         return new Store(
                 new CassandraAccountLog(new AccountLogTable(client)),
                 new CassandraSnapshotStore(new AccountObjectTable(client)),
                 new CassandraMessageStore(client, metas, blobs, isBesideMeta),
                 blobs,
                 new IndexManifestTable(client),
+                new ParcelTable(client),
                 new RetentionTable(client),
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,

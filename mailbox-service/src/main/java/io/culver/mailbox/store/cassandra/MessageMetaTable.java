@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -46,6 +47,18 @@ final class MessageMetaTable {
             WHERE account_id = :account AND bucket = :bucket AND email_id = :email
             """;
 
+    private static final String WITH_OCTETS =
+            """
+            SELECT email_id, WRITETIME(octets) AS written FROM message_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+
+    private static final String DELETE_OCTETS =
+            """
+            DELETE octets FROM message_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+
     private static final int BUCKET_BITS = 8;
 
     private static final int PAGE_ROWS = 64;
@@ -56,6 +69,8 @@ final class MessageMetaTable {
     private final PreparedStatement select;
     private final PreparedStatement selectOctets;
     private final PreparedStatement delete;
+    private final PreparedStatement withOctets;
+    private final PreparedStatement deleteOctets;
 
     MessageMetaTable(CqlClient client) {
         this.client = client;
@@ -64,6 +79,8 @@ final class MessageMetaTable {
         select = client.prepare(SELECT);
         selectOctets = client.prepare(SELECT_OCTETS);
         delete = client.prepare(DELETE);
+        withOctets = client.prepare(WITH_OCTETS);
+        deleteOctets = client.prepare(DELETE_OCTETS);
     }
 
     /** The statement that writes a row. */
@@ -99,6 +116,19 @@ final class MessageMetaTable {
             }
         }
         return found;
+    }
+
+    /** Those of these messages that have their octets beside their metas. */
+    Set<EmailId> withOctets(AccountId account, Collection<EmailId> ids) {
+        return rows(withOctets, account, ids).stream()
+                .filter(row -> !row.isNull("written"))
+                .map(row -> new EmailId(row.getLong("email_id")))
+                .collect(Collectors.toSet());
+    }
+
+    /** Deletes the octets beside these metas, with one statement per partition. */
+    void deleteOctets(AccountId account, Collection<EmailId> ids) {
+        var _ = client.all(queries(deleteOctets, account, ids));
     }
 
     private List<Row> rows(

@@ -30,8 +30,13 @@ final class RecentRows<K> {
     private static final int HEAP_SHARE = 32;
 
     private final ConcurrentMap<K, Octets> rows;
+    private final boolean isOn;
 
-    RecentRows() {
+    /**
+     * @param isOn if not, nothing is cached
+     */
+    RecentRows(boolean isOn) {
+        this.isOn = isOn;
         Weigher<K, Octets> weigher = (_, row) -> row.size() + OVERHEAD;
         rows =
                 Caffeine.newBuilder()
@@ -44,7 +49,7 @@ final class RecentRows<K> {
 
     /** Adds a row that was written or read. To be called once it is durable. */
     void add(K key, Octets row) {
-        if (row.size() <= LARGEST) {
+        if (isOn && row.size() <= LARGEST) {
             rows.put(key, row);
         } else {
             rows.remove(key);

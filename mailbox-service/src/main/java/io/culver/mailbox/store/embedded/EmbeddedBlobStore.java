@@ -107,6 +107,20 @@ final class EmbeddedBlobStore implements BlobStore {
                 });
     }
 
+    @Override
+    public void deleteOctets(AccountId account, Map<EmailId, Blob> messages) {
+        database.deleteUnsynced(
+                ColumnFamily.CHUNK,
+                messages.values().stream().mapToInt(Blob::chunks).sum(),
+                batch ->
+                        messages.forEach((email, blob) -> {
+                            SmallMessages.delete(account, email, batch);
+                            for (int chunk = 0; chunk < blob.chunks(); chunk++) {
+                                batch.delete(ColumnFamily.CHUNK, key(blob.id(), chunk));
+                            }
+                        }));
+    }
+
     private static byte[] key(BlobId blob, int chunk) {
         return RowKeys.of(blob.value(), chunk);
     }

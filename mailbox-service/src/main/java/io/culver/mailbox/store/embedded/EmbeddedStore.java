@@ -5,6 +5,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.EmbeddedBackup;
 import io.culver.storage.embedded.EmbeddedConfig;
+import io.culver.storage.embedded.NeedsBucketFormat;
 import io.culver.storage.embedded.Recovery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,15 +25,17 @@ public final class EmbeddedStore {
         var recovery = new Recovery(config.directory());
         Database database = recovery.open(config);
         var blobs = new EmbeddedBlobStore(database);
+        var needsBucket = new NeedsBucketFormat(config.directory(), database);
         return new Store(
                 new EmbeddedAccountLog(database),
                 new EmbeddedSnapshotStore(database),
                 new EmbeddedMessageStore(database, blobs),
                 blobs,
                 new EmbeddedIndexManifests(database),
+                new EmbeddedParcelRows(database, needsBucket),
                 new EmbeddedRetentionSettings(database),
                 EmbeddedAccountStore.in(database),
-                new EmbeddedBackup(database),
+                new EmbeddedBackup(database, needsBucket),
                 recovery,
                 database::close);
     }

@@ -17,6 +17,7 @@ public final class MemoryStore {
                 new MemoryMessageStore(),
                 new MemoryBlobStore(),
                 new MemoryIndexManifests(),
+                new MemoryParcelRows(),
                 new MemoryRetentionSettings(),
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,

@@ -1,0 +1,80 @@
+package io.culver.mailbox.objects.access;
+
+import io.culver.mailbox.objects.domain.Label;
+import io.culver.mailbox.owner.ContentDeleter;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntSupplier;
+
+/** Deletes contents together with their keys, which ends their copies in the buckets. */
+public final class KeyDeleter implements ContentDeleter {
+    private final ContentDeleter rows;
+    private final ParcelRecords records;
+
+    /**
+     * Adds to a deleter.
+     *
+     * @param rows deletes what the store itself has
+     */
+    public KeyDeleter(ContentDeleter rows, ParcelRecords records) {
+        this.rows = rows;
+        this.records = records;
+    }
+
+    @Override
+    public int delete(AccountId account, List<EmailId> emails) {
+        return around(account, emails, () -> rows.delete(account, emails));
+    }
+
+    @Override
+    public int deleteAll(AccountId account, List<EmailId> emails) {
+        return around(account, emails, () -> rows.deleteAll(account, emails));
+    }
+
+    /**
+     * Keys go before the metas, so that no return writes rows again. And after them, as a parcel
+     * may have been planned meanwhile.
+     */
+    private int around(AccountId account, List<EmailId> emails, IntSupplier deletion) {
+        deleteKeys(account, emails);
+        int deleted = deletion.getAsInt();
+        if (deleted > 0) {
+            deleteKeys(account, emails);
+        }
+        return deleted;
+    }
+
+    private void deleteKeys(AccountId account, List<EmailId> emails) {
+        Set<EmailId> gone = Set.copyOf(emails);
+        for (long partition : emails.stream().map(Label::partition).distinct().toList()) {
+            try {
+                var _ = records.changeLabel(account, partition, it -> it.without(gone::contains));
+            } catch (MailException failure) {
+                // Visits report a damaged label. It must not freeze the account, as a damaged log
+                // does.
+                if (failure.error() != MailError.CORRUPTION) {
+                    throw failure;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void deleteWithoutMeta(AccountId account, List<EmailId> emails) {
+        rows.deleteWithoutMeta(account, emails);
+    }
+
+    @Override
+    public void forget(AccountId account) {
+        records.forget(account, () -> true);
+    }
+
+    @Override
+    public boolean isAny(AccountId account, List<EmailId> emails) {
+        return rows.isAny(account, emails);
+    }
+}

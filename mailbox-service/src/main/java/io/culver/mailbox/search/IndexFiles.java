@@ -1,0 +1,83 @@
+package io.culver.mailbox.search;
+
+import io.culver.mailbox.ingest.FileChunks;
+import io.culver.model.AccountId;
+import io.culver.model.BlobId;
+import io.culver.model.DataSize;
+import io.culver.model.Octets;
+import io.culver.model.Span;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The files of index copies: large ones in a bucket if the node has one, the others in the store. A
+ * blob's id says where it is.
+ */
+public final class IndexFiles {
+    /** The first four octets of the id of a blob in a bucket. */
+    private static final long IN_BUCKET = 0xB0C4_E700L;
+
+    private final FileChunks store;
+    private final Optional<LargeFiles> bucket;
+
+    public IndexFiles(FileChunks store, Optional<LargeFiles> bucket) {
+        this.store = store;
+        this.bucket = bucket;
+    }
+
+    /** The id for a new file. */
+    BlobId allocate(UUID random, DataSize size, boolean allowsBucket) {
+        long high = random.getMostSignificantBits();
+        if (allowsBucket && bucket.filter(it -> it.takes(size)).isPresent()) {
+            high = IN_BUCKET << Integer.SIZE | high >>> Integer.SIZE;
+        } else if (high >>> Integer.SIZE == IN_BUCKET) {
+            high = ~high;
+        }
+        return new BlobId(new UUID(high, random.getLeastSignificantBits()));
+    }
+
+    private Optional<LargeFiles> bucketOf(Optional<AccountId> account, BlobId blob) {
+        return bucket.filter(_ ->
+                account.isPresent()
+                        && blob.value().getMostSignificantBits() >>> Integer.SIZE == IN_BUCKET);
+    }
+
+    void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {
+        bucketOf(account, blob)
+                .ifPresentOrElse(
+                        it -> it.write(account.orElseThrow(), blob, offset, piece),
+                        () -> store.write(blob, offset, piece));
+    }
+
+    void read(Optional<AccountId> account, BlobId blob, DataSize size, Consumer<Octets> sink) {
+        bucketOf(account, blob)
+                .ifPresentOrElse(
+                        it ->
+                                it.read(
+                                        account.orElseThrow(),
+                                        blob,
+                                        size,
+                                        new Span(0, size.octets()),
+                                        sink),
+                        () -> store.read(blob, size, sink));
+    }
+
+    Octets readChunk(Optional<AccountId> account, BlobId blob, DataSize size, long offset) {
+        Optional<LargeFiles> large = bucketOf(account, blob);
+        if (large.isEmpty()) {
+            return store.readChunk(blob, size, offset);
+        }
+        FileChunks.requireChunkAt(size, offset);
+        List<Octets> chunks = new ArrayList<>();
+        large.get().read(account.orElseThrow(), blob, size, new Span(offset, 1), chunks::add);
+        return chunks.getFirst();
+    }
+
+    /** Also for a blob in a bucket: a node without one may have received pieces of it. */
+    void delete(BlobId blob, DataSize size) {
+        store.delete(blob, size);
+    }
+}

@@ -1,0 +1,90 @@
+package io.culver.mailbox.objects;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import io.culver.mailbox.objects.ObjectSimulation.Mutant;
+import io.culver.testkit.bucket.ObjectFault;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs {@link ObjectSimulation}: {@code -Dsimulate.seeds=N}, beginning at {@code
+ * -Dsimulate.first=N}.
+ */
+class ObjectSimulationTest {
+    private static final int SEEDS = Integer.getInteger("simulate.seeds", 40);
+    private static final long FIRST = Long.getLong("simulate.first", 1);
+
+    /** Within these, each mutant is found. */
+    private static final int MUTANT_SEEDS = 2_000;
+
+    private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.culver.mailbox.objects");
+
+    @BeforeAll
+    static void silenceAlarms() {
+        LOG.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreAlarms() {
+        LOG.setLevel(null);
+    }
+
+    @Test
+    void noSeedLosesOrLeaksAnything() {
+        Map<String, Long> events = new TreeMap<>();
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try {
+                new ObjectSimulation(seed, Mutant.NONE, events).run();
+            } catch (AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        System.out.println(SEEDS + " seeds: " + events);
+        if (SEEDS >= 40) {
+            Stream.concat(
+                            Stream.of(ObjectFault.values()).map(Enum::name),
+                            Stream.of(
+                                    "deaths",
+                                    "restores",
+                                    "returns",
+                                    "messages returned",
+                                    "messages expired",
+                                    "reads of parcels"))
+                    .forEach(it ->
+                            assertTrue(events.getOrDefault(it, 0L) > 0, it + " never happened"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "VERIFIED_AT_ONCE, mail is lost",
+        "ROWS_DELETED_TOO_EARLY, rows are gone without an installed parcel",
+        "COLLECTED_TOO_EARLY, mail is lost",
+        "NEVER_COLLECTED, an unnamed object exists",
+        "RETURN_IGNORES_THE_LEASE, rows are gone without an installed parcel"
+    })
+    void findsTheMutant(Mutant mutant, String expected) {
+        for (long seed = 1; seed <= MUTANT_SEEDS; seed++) {
+            try {
+                new ObjectSimulation(seed, mutant, new HashMap<>()).run();
+            } catch (AssertionError e) {
+                System.out.println(mutant + ", seed " + seed + ": " + e.getMessage());
+                if (String.valueOf(e.getMessage()).contains(expected)) {
+                    return;
+                }
+            }
+        }
+        throw new AssertionError(mutant + " was not found");
+    }
+}

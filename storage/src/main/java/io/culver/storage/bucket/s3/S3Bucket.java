@@ -1,0 +1,243 @@
+package io.culver.storage.bucket.s3;
+
+import io.culver.model.Octets;
+import io.culver.storage.bucket.Bucket;
+import io.culver.storage.bucket.BucketException;
+import io.culver.storage.bucket.BucketFault;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.io.UncheckedIOException;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Base64;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import software.amazon.awssdk.core.exception.SdkException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.SdkHttpResponse;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.PutObjectRequest;
+import software.amazon.awssdk.services.s3.model.S3Exception;
+
+/** A bucket behind the S3 protocol. Uses no conditional writes, versions or multipart uploads. */
+public final class S3Bucket implements Bucket {
+    /** A user waits for a read. */
+    private static final Duration READ_SILENCE = Duration.ofSeconds(4);
+
+    private static final Duration WRITE_SILENCE = Duration.ofMinutes(1);
+
+    /** Enough for 16 MiB at 256 kbit/s. */
+    private static final Duration LONGEST = Duration.ofMinutes(10);
+
+    private static final int PARTIAL_CONTENT = 206;
+    private static final int NOT_SATISFIABLE = 416;
+
+    /** Of a server's text in a message. */
+    private static final int DETAIL_LENGTH = 200;
+
+    private final S3Config config;
+    private final Clock clock;
+    private final S3Client reading;
+    private final S3Client writing;
+
+    /** Sends no request yet. */
+    public S3Bucket(S3Config config, Clock clock) {
+        this.config = config;
+        this.clock = clock;
+        reading = S3Clients.create(config, READ_SILENCE, LONGEST);
+        writing = S3Clients.create(config, WRITE_SILENCE, LONGEST);
+    }
+
+    @Override
+    public String name() {
+        return config.bucket() + " at " + config.endpoint();
+    }
+
+    @Override
+    public void put(String object, List<Octets> pieces) {
+        long length = pieces.stream().mapToLong(Octets::size).sum();
+        var request =
+                PutObjectRequest.builder()
+                        .bucket(config.bucket())
+                        .key(object)
+                        .contentMD5(md5(pieces))
+                        .build();
+        var body =
+                RequestBody.fromContentProvider(
+                        () -> stream(pieces), length, "application/octet-stream");
+        var _ = call(() -> writing.putObject(request, body));
+    }
+
+    private static InputStream stream(List<Octets> pieces) {
+        return new SequenceInputStream(
+                Collections.enumeration(
+                        pieces.stream().map(it -> new ByteArrayInputStream(it.shared())).toList()));
+    }
+
+    private static String md5(List<Octets> pieces) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("MD5");
+            pieces.forEach(it -> digest.update(it.shared()));
+            return Base64.getEncoder().encodeToString(digest.digest());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has MD5", e);
+        }
+    }
+
+    @Override
+    public Optional<Download> get(String object, long offset, int length) {
+        var request =
+                GetObjectRequest.builder()
+                        .bucket(config.bucket())
+                        .key(object)
+                        .range("bytes=" + offset + "-" + (offset + length - 1))
+                        .build();
+        return call(() -> {
+            try {
+                return Optional.of(
+                        reading.getObject(
+                                request, (response, in) -> download(response, in, offset, length)));
+            } catch (S3Exception e) {
+                if (e.statusCode() == NOT_SATISFIABLE) {
+                    return Optional.of(
+                            new Download(
+                                    Octets.EMPTY,
+                                    Instant.EPOCH,
+                                    time(e.awsErrorDetails().sdkHttpResponse()),
+                                    false));
+                }
+                if (code(e).equals("NoSuchKey")) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
+    }
+
+    /** A server may ignore the range. RFC 9110 §14.2 */
+    private Download download(GetObjectResponse response, InputStream in, long offset, int length)
+            throws IOException {
+        long skipped = response.sdkHttpResponse().statusCode() == PARTIAL_CONTENT ? 0 : offset;
+        Long announced = response.contentLength();
+        byte[] octets;
+        if (announced == null) {
+            in.skipNBytes(skipped);
+            octets = in.readNBytes(length);
+        } else {
+            in.skipNBytes(Math.min(skipped, announced));
+            octets = new byte[Math.clamp(announced - skipped, 0, length)];
+            if (in.readNBytes(octets, 0, octets.length) < octets.length) {
+                throw new IOException("the response ended too soon");
+            }
+        }
+        return new Download(
+                Octets.wrap(octets),
+                Objects.requireNonNullElse(response.lastModified(), Instant.EPOCH),
+                time(response.sdkHttpResponse()),
+                response.expiration() != null);
+    }
+
+    private Instant time(SdkHttpResponse response) {
+        try {
+            return response.firstMatchingHeader("Date")
+                    .map(it -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(it, Instant::from))
+                    .orElseGet(clock::instant);
+        } catch (DateTimeParseException _) {
+            return clock.instant();
+        }
+    }
+
+    @Override
+    public void list(String prefix, Consumer<Listed> visitor) {
+        var request = ListObjectsV2Request.builder().bucket(config.bucket()).prefix(prefix);
+        while (true) {
+            ListObjectsV2Response page = call(() -> writing.listObjectsV2(request.build()));
+            page.contents().forEach(it -> visitor.accept(new Listed(it.key(), it.size())));
+            if (!Boolean.TRUE.equals(page.isTruncated()) || page.nextContinuationToken() == null) {
+                return;
+            }
+            request.continuationToken(page.nextContinuationToken());
+        }
+    }
+
+    @Override
+    public void delete(String object) {
+        var _ =
+                call(() -> {
+                    try {
+                        return Optional.of(
+                                writing.deleteObject(it -> it.bucket(config.bucket()).key(object)));
+                    } catch (S3Exception e) {
+                        if (code(e).equals("NoSuchKey")) {
+                            return Optional.empty();
+                        }
+                        throw e;
+                    }
+                });
+    }
+
+    private <T> T call(Supplier<T> request) {
+        try {
+            return request.get();
+        } catch (S3Exception e) {
+            String text =
+                    e.awsErrorDetails() == null
+                            ? ""
+                            : Objects.requireNonNullElse(e.awsErrorDetails().errorMessage(), "");
+            throw failure(
+                    fault(e.statusCode(), code(e)), e.statusCode() + " " + code(e) + " " + text);
+        } catch (SdkException | UncheckedIOException e) {
+            throw failure(
+                    BucketFault.AWAY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
+        }
+    }
+
+    private BucketException failure(BucketFault fault, String detail) {
+        String shown = detail.strip().replaceAll("[^ -~]|\"", "?");
+        return new BucketException(
+                this, fault, shown.substring(0, Math.min(shown.length(), DETAIL_LENGTH)));
+    }
+
+    private static String code(S3Exception e) {
+        return e.awsErrorDetails() == null
+                ? ""
+                : Objects.requireNonNullElse(e.awsErrorDetails().errorCode(), "");
+    }
+
+    private static BucketFault fault(int status, String code) {
+        return switch (code) {
+            case "InvalidAccessKeyId", "SignatureDoesNotMatch" -> BucketFault.CREDENTIALS;
+            case "RequestTimeTooSkewed" -> BucketFault.CLOCK;
+            case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> BucketFault.FULL;
+            case "AuthorizationHeaderMalformed", "InvalidBucketName" -> BucketFault.UNKNOWN;
+            default ->
+                    switch (status) {
+                        case 301, 307, 404 -> BucketFault.UNKNOWN;
+                        case 401, 403, 405 -> BucketFault.DENIED;
+                        case 507 -> BucketFault.FULL;
+                        default -> BucketFault.AWAY;
+                    };
+        };
+    }
+
+    @Override
+    public void close() {
+        reading.close();
+        writing.close();
+    }
+}

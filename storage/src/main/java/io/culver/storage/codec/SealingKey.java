@@ -1,0 +1,97 @@
+package io.culver.storage.codec;
+
+import io.culver.model.Octets;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * A key for AES-256-GCM. What it seals is a random nonce, the encrypted octets and a tag. NIST SP
+ * 800-38D
+ */
+public final class SealingKey {
+    public static final int OCTETS = 32;
+
+    private static final int NONCE_OCTETS = 12;
+    private static final int TAG_OCTETS = 16;
+
+    /** By how much sealing makes a value larger. */
+    public static final int OVERHEAD = NONCE_OCTETS + TAG_OCTETS;
+
+    private final SecretKeySpec key;
+
+    /**
+     * Takes a key.
+     *
+     * @throws IllegalArgumentException unless it has {@link #OCTETS} octets
+     */
+    public SealingKey(byte[] octets) {
+        if (octets.length != OCTETS) {
+            throw new IllegalArgumentException("a key has " + OCTETS + " octets");
+        }
+        key = new SecretKeySpec(octets, "AES");
+    }
+
+    /** A key that only those know who have both this key and the seed. RFC 2104 */
+    public SealingKey derive(byte[] seed) {
+        try {
+            Mac mac = Mac.getInstance("HmacSHA256");
+            mac.init(new SecretKeySpec(key.getEncoded(), "HmacSHA256"));
+            return new SealingKey(mac.doFinal(seed));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has HMAC-SHA-256", e);
+        }
+    }
+
+    /**
+     * Encrypts the remaining octets of a buffer.
+     *
+     * @param place where the result is stored; it can be opened only there
+     * @param random must be cryptographically secure
+     */
+    public Octets seal(ByteBuffer value, byte[] place, RandomGenerator random) {
+        byte[] nonce = new byte[NONCE_OCTETS];
+        random.nextBytes(nonce);
+        ByteBuffer sealed = ByteBuffer.allocate(value.remaining() + OVERHEAD).put(nonce);
+        try {
+            cipher(Cipher.ENCRYPT_MODE, nonce, place).doFinal(value, sealed);
+            return Octets.wrap(sealed.array());
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has AES-GCM", e);
+        }
+    }
+
+    /** Decrypts a range. Empty unless this key has sealed exactly these octets for this place. */
+    public Optional<Octets> open(Octets stored, int offset, int length, byte[] place) {
+        if (length < OVERHEAD || length > stored.size() - offset) {
+            return Optional.empty();
+        }
+        byte[] octets = stored.shared();
+        byte[] nonce = Arrays.copyOfRange(octets, offset, offset + NONCE_OCTETS);
+        try {
+            return Optional.of(
+                    Octets.wrap(
+                            cipher(Cipher.DECRYPT_MODE, nonce, place)
+                                    .doFinal(
+                                            octets, offset + NONCE_OCTETS, length - NONCE_OCTETS)));
+        } catch (AEADBadTagException _) {
+            return Optional.empty();
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has AES-GCM", e);
+        }
+    }
+
+    private Cipher cipher(int mode, byte[] nonce, byte[] place) throws GeneralSecurityException {
+        Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+        cipher.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_OCTETS, nonce));
+        cipher.updateAAD(place);
+        return cipher;
+    }
+}

@@ -1,0 +1,80 @@
+package io.culver.storage.codec;
+
+import io.culver.model.Octets;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** The keys in a file of the operator, which encrypt credentials or the keys of accounts. */
+public final class SealingKeys {
+    /** First octet of what is sealed. No other stored value begins with it. */
+    private static final byte SEALED = (byte) 0xE0;
+
+    private final List<SealingKey> keys;
+    private final RandomGenerator random;
+
+    private SealingKeys(List<SealingKey> keys, RandomGenerator random) {
+        this.keys = keys;
+        this.random = random;
+    }
+
+    /**
+     * Reads keys, each as 32 octets in base64 in a line of its own. The first one seals; all can
+     * open. Without keys, nothing is sealed.
+     *
+     * @param random must be cryptographically secure
+     * @throws IllegalArgumentException if a line is not a key
+     */
+    public static SealingKeys parse(List<String> lines, RandomGenerator random) {
+        return new SealingKeys(
+                lines.stream()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .map(line -> new SealingKey(Base64.getDecoder().decode(line)))
+                        .toList(),
+                random);
+    }
+
+    /** No keys: values are stored as they are. */
+    public static SealingKeys none() {
+        return parse(List.of(), new SecureRandom());
+    }
+
+    /**
+     * Seals a value; returns it unchanged if there are no keys.
+     *
+     * @param place where the value is stored; once sealed, it can be opened only there
+     */
+    public Octets seal(Octets value, byte[] place) {
+        if (keys.isEmpty()) {
+            return value;
+        }
+        Octets sealed = keys.getFirst().seal(value.asReadOnlyBuffer(), place, random);
+        return Octets.wrap(
+                ByteBuffer.allocate(1 + sealed.size()).put(SEALED).put(sealed.shared()).array());
+    }
+
+    /** Opens a value, which need not be sealed. Empty if no key opens it. */
+    public Optional<Octets> open(Octets stored, byte[] place) {
+        return isSealed(stored)
+                ? keys.stream().flatMap(key -> open(key, stored, place).stream()).findFirst()
+                : Optional.of(stored);
+    }
+
+    /** Whether a value is as {@link #seal} would return it now. */
+    public boolean isCurrent(Octets stored, byte[] place) {
+        return keys.isEmpty()
+                || (isSealed(stored) && open(keys.getFirst(), stored, place).isPresent());
+    }
+
+    private static boolean isSealed(Octets stored) {
+        return stored.size() > 0 && stored.shared()[0] == SEALED;
+    }
+
+    private static Optional<Octets> open(SealingKey key, Octets stored, byte[] place) {
+        return key.open(stored, 1, stored.size() - 1, place);
+    }
+}

@@ -1,0 +1,36 @@
+package io.culver.storage.embedded;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.storage.NeedsBucket;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** The number in the file {@code FORMAT} for which versions without buckets refuse the store. */
+public final class NeedsBucketFormat implements NeedsBucket {
+    private final Path directory;
+    private final boolean isLatest;
+
+    public NeedsBucketFormat(Path directory, Database database) {
+        this.directory = directory;
+        this.isLatest = database.hasLatestFormat();
+    }
+
+    @Override
+    public boolean isSet() {
+        try {
+            return DataDirectory.needsBucket(directory);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
+        }
+    }
+
+    @Override
+    public synchronized void set(boolean isNeeded) {
+        try {
+            DataDirectory.create(directory, isLatest, isNeeded);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
+        }
+    }
+}
