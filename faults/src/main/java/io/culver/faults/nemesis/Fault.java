@@ -1,5 +1,6 @@
 package io.culver.faults.nemesis;
 
+import static io.culver.faults.nemesis.Requirement.BUCKETS;
 import static io.culver.faults.nemesis.Requirement.CASSANDRA;
 import static io.culver.faults.nemesis.Requirement.CASSANDRAS;
 import static io.culver.faults.nemesis.Requirement.CASSANDRA_TRIPLE;
@@ -81,7 +82,12 @@ public enum Fault {
     F45("a Cassandra node joins", RingChanges::join, RING),
     F46("a dead Cassandra node is replaced", RingChanges::replace, RING),
     F47("all Cassandra nodes are repaired", RingChanges::repair, RING),
-    F48("a Cassandra node leaves", RingChanges::leave, RING);
+    F48("a Cassandra node leaves", RingChanges::leave, RING),
+    F49("buckets are away, hang or refuse", BucketFaults::refusing, BUCKETS),
+    F50("buckets lose, delay and repeat writes", BucketFaults::badWrites, BUCKETS),
+    F51("buckets return wrong octets", BucketFaults::badReads, BUCKETS),
+    F52("a bucket loses old objects", BucketFaults::lostObjects, BUCKETS),
+    F53("a bucket is empty, or another's", BucketFaults::otherOwner, BUCKETS);
 
     private final String what;
     private final Injection injection;

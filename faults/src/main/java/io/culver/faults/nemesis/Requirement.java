@@ -17,6 +17,8 @@ enum Requirement {
     CASSANDRA_TRIPLE("--cassandra 3 or more", it -> it.cassandras() > 2),
     /** Nodes that can join and leave, with a majority left while one is dead. */
     RING("--cassandra 3 or more", it -> it.cassandras() > 2),
+    /** Mail then moves to buckets during the whole storm. */
+    BUCKETS("nothing", _ -> true),
     FIREWALL("root and iptables", _ -> isRoot() && isThere("iptables")),
     SOCKETS("root and ss of iproute2", _ -> isRoot() && isThere("ss")),
     MOUNTS("root, to mount a tmpfs", _ -> isRoot() && isThere("mount")),

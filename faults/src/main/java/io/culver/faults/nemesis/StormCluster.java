@@ -63,6 +63,7 @@ public final class StormCluster implements AutoCloseable {
     private final List<Integer> imapPorts = new ArrayList<>();
 
     private Optional<PowerCutDisk> disk = Optional.empty();
+    private Optional<StormBuckets> buckets = Optional.empty();
 
     private StormCluster(
             ClusterSetting setting,
@@ -118,6 +119,9 @@ public final class StormCluster implements AutoCloseable {
         ports(setting.mailboxes(), mailboxPorts);
         ports(setting.searches(), searchPorts);
         ports(setting.frontends(), imapPorts);
+        if (anyNeeds(Requirement.BUCKETS)) {
+            buckets = Optional.of(new StormBuckets());
+        }
         if (setting.isEmbedded()) {
             if (anyNeeds(Requirement.LOOP_DEVICES)) {
                 disk = PowerCutDisk.mountAt(data("all", 0));
@@ -227,36 +231,37 @@ public final class StormCluster implements AutoCloseable {
     private String configuration(String role, int number, String host) {
         int imap = role.equals("all") || role.equals("frontend-imap") ? number : 0;
         return String.format(
-                Locale.ROOT,
-                """
-                culver:
-                  warm-up: %s
-                  store: %s
-                  data: %s
-                  imap: {port: %d, insecure-plaintext-login: true}
-                  mailbox: {port: %d, target: "%s"}
-                  search: {port: %d, target: "%s"}
-                  cassandra:
-                    contact-points: "%s"
-                    keyspace: %s
-                    replication-factor: %d
-                """,
-                setting.warmsUp(),
-                setting.isEmbedded() ? "embedded" : "cassandra",
-                data(role, number),
-                imapPorts.get(imap),
-                role.equals("mailbox") ? mailboxPorts.get(number) : 0,
-                targets(mailboxPorts, host),
-                role.equals("search") ? searchPorts.get(number) : 0,
-                targets(searchPorts, host),
-                setting.isEmbedded()
-                        ? "127.0.0.1:9042"
-                        : cassandras().stream()
-                                .map(CassandraNode::contactPoint)
-                                .map(at -> at.getHostString() + ":" + at.getPort())
-                                .collect(Collectors.joining(",")),
-                KEYSPACE,
-                Math.max(1, setting.cassandras()));
+                        Locale.ROOT,
+                        """
+                        culver:
+                          warm-up: %s
+                          store: %s
+                          data: %s
+                          imap: {port: %d, insecure-plaintext-login: true}
+                          mailbox: {port: %d, target: "%s"}
+                          search: {port: %d, target: "%s"}
+                          cassandra:
+                            contact-points: "%s"
+                            keyspace: %s
+                            replication-factor: %d
+                        """,
+                        setting.warmsUp(),
+                        setting.isEmbedded() ? "embedded" : "cassandra",
+                        data(role, number),
+                        imapPorts.get(imap),
+                        role.equals("mailbox") ? mailboxPorts.get(number) : 0,
+                        targets(mailboxPorts, host),
+                        role.equals("search") ? searchPorts.get(number) : 0,
+                        targets(searchPorts, host),
+                        setting.isEmbedded()
+                                ? "127.0.0.1:9042"
+                                : cassandras().stream()
+                                        .map(CassandraNode::contactPoint)
+                                        .map(at -> at.getHostString() + ":" + at.getPort())
+                                        .collect(Collectors.joining(",")),
+                        KEYSPACE,
+                        Math.max(1, setting.cassandras()))
+                + buckets.map(StormBuckets::configuration).orElse("");
     }
 
     private static String targets(List<Integer> ports, String host) {
@@ -298,6 +303,20 @@ public final class StormCluster implements AutoCloseable {
         return disk.orElseThrow(() -> new IOException("no file system could be mounted"));
     }
 
+    Optional<StormBuckets> buckets() {
+        return buckets;
+    }
+
+    /** Checks the buckets after the load, if there are any, and returns what was found. */
+    Optional<String> finishBuckets(int users) throws IOException, InterruptedException {
+        if (buckets.isEmpty()) {
+            return Optional.empty();
+        }
+        try (AdministrationClient client = administration()) {
+            return Optional.of(buckets.get().finish(client, users));
+        }
+    }
+
     StormRing ring() {
         return ring;
     }
@@ -337,6 +356,7 @@ public final class StormCluster implements AutoCloseable {
         searches.forEach(ClusterProcess::close);
         mailboxes.forEach(ClusterProcess::close);
         ring.close();
+        buckets.ifPresent(StormBuckets::close);
         disk.ifPresent(PowerCutDisk::close);
     }
 }

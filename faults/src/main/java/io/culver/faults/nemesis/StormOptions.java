@@ -153,13 +153,14 @@ record StormOptions(
 
         /**
          * All faults that can be injected here. Prints the others with the reason. Changes of
-         * Cassandra's ring take minutes each, and must be named.
+         * Cassandra's ring take minutes each, and buckets change the whole storm, so these must be
+         * named.
          */
         private static List<Fault> possible(ClusterSetting cluster) {
             List<Fault> possible = new ArrayList<>();
             for (Fault fault : Fault.values()) {
                 String obstacle = fault.obstacle(cluster);
-                if (fault.needs(Requirement.RING)) {
+                if (fault.needs(Requirement.RING) || fault.needs(Requirement.BUCKETS)) {
                     System.out.println("left out: " + fault + ", which must be named in --faults");
                 } else if (obstacle.isEmpty()) {
                     possible.add(fault);

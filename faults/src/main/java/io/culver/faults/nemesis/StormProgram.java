@@ -87,6 +87,9 @@ public final class StormProgram {
                 throw new IOException(
                         "the load ended before the last fault: raise --minutes or --operations");
             }
+            for (String found : cluster.finishBuckets(options.users()).stream().toList()) {
+                history.remark(found);
+            }
         }
     }
 

@@ -75,6 +75,15 @@ class StormIT {
     }
 
     @Test
+    void nothingIsViolatedLostOrLeftWhenBucketsFail() throws Exception {
+        storm(
+                ClusterSetting.EMBEDDED,
+                List.of(Fault.F49, Fault.F50, Fault.F1, Fault.F51, Fault.F52, Fault.F53),
+                Duration.ofSeconds(4),
+                Duration.ofSeconds(3));
+    }
+
+    @Test
     void nothingIsViolatedByPowerCutsOrADamagedLog() throws Exception {
         String obstacle = Fault.F43.obstacle(ClusterSetting.EMBEDDED);
         assumeTrue(obstacle.isEmpty(), obstacle);
@@ -125,6 +134,7 @@ class StormIT {
                             42,
                             StormCluster.PASSWORD);
             new StormRun(cluster, setting, length, history::add).once(faults, calm);
+            cluster.finishBuckets(USERS).ifPresent(System.out::println);
         }
         return List.copyOf(history);
     }

@@ -9,9 +9,12 @@ import io.culver.testkit.bucket.ObjectFault;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,12 +43,24 @@ class ObjectSimulationTest {
         LOG.setLevel(null);
     }
 
+    /** Virtual threads take turns much faster among themselves. */
+    private static void simulate(long seed, Mutant mutant, Map<String, Long> events)
+            throws InterruptedException {
+        var task = new FutureTask<>(() -> new ObjectSimulation(seed, mutant, events).run(), true);
+        Thread.startVirtualThread(task);
+        try {
+            task.get();
+        } catch (ExecutionException e) {
+            throw new AssertionError(String.valueOf(e.getCause()), e.getCause());
+        }
+    }
+
     @Test
-    void noSeedLosesOrLeaksAnything() {
+    void noSeedLosesOrLeaksAnything() throws InterruptedException {
         Map<String, Long> events = new TreeMap<>();
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try {
-                new ObjectSimulation(seed, Mutant.NONE, events).run();
+                simulate(seed, Mutant.NONE, events);
             } catch (AssertionError e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
             }
@@ -66,6 +81,7 @@ class ObjectSimulationTest {
         }
     }
 
+    @Tag("proof")
     @ParameterizedTest
     @CsvSource({
         "VERIFIED_AT_ONCE, mail is lost",
@@ -74,10 +90,10 @@ class ObjectSimulationTest {
         "NEVER_COLLECTED, an unnamed object exists",
         "RETURN_IGNORES_THE_LEASE, rows are gone without an installed parcel"
     })
-    void findsTheMutant(Mutant mutant, String expected) {
+    void findsTheMutant(Mutant mutant, String expected) throws InterruptedException {
         for (long seed = 1; seed <= MUTANT_SEEDS; seed++) {
             try {
-                new ObjectSimulation(seed, mutant, new HashMap<>()).run();
+                simulate(seed, mutant, new HashMap<>());
             } catch (AssertionError e) {
                 System.out.println(mutant + ", seed " + seed + ": " + e.getMessage());
                 if (String.valueOf(e.getMessage()).contains(expected)) {

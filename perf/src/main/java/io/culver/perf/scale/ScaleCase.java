@@ -43,7 +43,8 @@ public enum ScaleCase {
     SMALL_HEAP(
             "heaps are too small for an account and for the clients",
             Kind.UPSET,
-            SmallHeapCase::run);
+            SmallHeapCase::run),
+    OBJECTS("old mail moves to a bucket while people work", Kind.UPSET, ObjectsCase::run);
 
     private enum Kind {
         /** May run beside a case that rests. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
@@ -24,11 +25,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows the part of docs/backup.md for clusters word for word, and with bad input. */
+/**
+ * Follows the part of docs/backup.md for clusters word for word, and with bad input. Two accounts
+ * have their mail in a bucket.
+ */
 @Tag("proof")
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
@@ -40,6 +45,14 @@ class CassandraBackupIT {
     private static final String RESTORE = "./culver restore";
 
     @TempDir private Path folder;
+    private final FakeS3 bucket = new FakeS3();
+
+    CassandraBackupIT() throws IOException {}
+
+    @AfterEach
+    void stopBucket() {
+        bucket.close();
+    }
 
     @Test
     void oneAccountAndAllMailAreRestored() throws Exception {
@@ -60,6 +73,7 @@ class CassandraBackupIT {
             try (CulverProcess _ = culver.start()) {
                 culver.fill();
                 mail = culver.mail();
+                run("./culver objects move ada bob");
                 takeBackups(old);
                 restoreOneAccount(culver, mail);
             }
@@ -85,6 +99,7 @@ class CassandraBackupIT {
         String said = run(documented(TAKE));
         assertTrue(
                 said.contains("today is whole: it has every change acknowledged before 20"), said);
+        assertTrue(said.contains("it can be restored until 20"), said);
         refuses("exists already", documented(TAKE));
         said = run(documented("sh backup.sh"));
         assertTrue(said.contains("by-hand is whole"), said);
@@ -148,10 +163,16 @@ class CassandraBackupIT {
         refuses("has parts of another backup", restore.replace("today", "by-hand"));
         String said = run(restore);
         assertTrue(said.contains(": " + LOGINS.size() + "\n"), said);
+        refuses(
+                "old mail of this store is in a bucket",
+                "grep -v objects new.yml > plain.yml; ./culver serve --config plain.yml");
         try (CulverProcess _ = culver.start()) {
             assertTrue(
                     run(documented("account verify --all --content", "data/store"))
                             .contains("fay"));
+            assertEquals(mail, culver.mail());
+            refuses("run 'culver objects adopt'", "./culver objects move");
+            run("./culver objects adopt; ./culver objects move");
             assertEquals(mail, culver.mail());
             run(documented("account resync"));
             culver.append("ada", "INBOX", 10);
@@ -222,11 +243,18 @@ class CassandraBackupIT {
                               data: %s
                               imap: {port: %d, insecure-plaintext-login: true}
                               cassandra: {contact-points: "%s:%d", replication-factor: 1}
+                              objects: {endpoint: "%s", bucket: mail, access-key: culver, secret-key: any}
+                              objects.after: 0s
+                              objects.settle: 0s
+                              objects.delete-after: 0s
+                              objects.delete-rows: true
+                              objects.single-copy: true
                             """,
                             data,
                             port,
                             node.contactPoint().getHostString(),
-                            node.contactPoint().getPort()));
+                            node.contactPoint().getPort(),
+                            bucket.endpoint()));
         }
 
         CulverProcess start() throws IOException, InterruptedException {

@@ -1,0 +1,130 @@
+package io.culver.faults.nemesis;
+
+import io.culver.model.Octets;
+import io.culver.testkit.bucket.FakeObjects;
+import io.culver.testkit.bucket.FakeS3;
+import io.culver.testkit.bucket.ObjectFault;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Lets the buckets fail: F49 to F53. Each way of failing lasts as long as other faults do. */
+final class BucketFaults {
+    private static final String ID = "culver-id";
+    private static final String OWNER = "culver-owner";
+
+    private BucketFaults() {}
+
+    static String refusing(FaultContext context) throws InterruptedException {
+        for (ObjectFault fault :
+                List.of(
+                        ObjectFault.AWAY,
+                        ObjectFault.FULL,
+                        ObjectFault.READ_ONLY,
+                        ObjectFault.WRONG_KEY,
+                        ObjectFault.WRONG_CLOCK,
+                        ObjectFault.EXPIRES)) {
+            during(context, Map.of(fault, 1.0));
+        }
+        during(context, FakeS3.Transport.HANGS);
+        return "both";
+    }
+
+    static String badWrites(FaultContext context) throws InterruptedException {
+        during(context, Map.of(ObjectFault.FORGETS, 0.3));
+        during(
+                context,
+                Map.of(
+                        ObjectFault.LOSES_RESPONSES,
+                        0.3,
+                        ObjectFault.DELAYS,
+                        0.3,
+                        ObjectFault.REPEATS,
+                        0.3));
+        during(context, Map.of(ObjectFault.LOSES_YOUNG, 0.05, ObjectFault.STALE_LISTS, 0.3));
+        return "both";
+    }
+
+    static String badReads(FaultContext context) throws InterruptedException {
+        during(
+                context,
+                Map.of(
+                        ObjectFault.HIDES,
+                        0.1,
+                        ObjectFault.TRUNCATES,
+                        0.1,
+                        ObjectFault.EXCHANGES,
+                        0.1));
+        during(context, FakeS3.Transport.BREAKS);
+        during(context, FakeS3.Transport.IGNORES_RANGES);
+        return "both";
+    }
+
+    /** For good. The second bucket has them. */
+    static String lostObjects(FaultContext context) throws InterruptedException {
+        int lost =
+                first(context)
+                        .lose(it -> it.contains("/") && context.random().nextInt(4) == 0)
+                        .size();
+        context.sleep();
+        return lost + " objects";
+    }
+
+    /** The first bucket is empty, then another installation's, then another copy's. */
+    static String otherOwner(FaultContext context) throws InterruptedException {
+        FakeObjects bucket = first(context);
+        Map<String, Octets> all = bucket.lose(_ -> true);
+        context.sleep();
+        bucket.place(all);
+        String installation =
+                new String(Objects.requireNonNull(all.get(ID)).shared(), StandardCharsets.US_ASCII)
+                        .split(" ", -1)[0];
+        for (Map<String, Octets> marks :
+                List.of(
+                        Map.of(ID, mark(new UUID(7, 7).toString())),
+                        Map.of(OWNER, mark(installation)))) {
+            Map<String, Octets> own = bucket.contents();
+            own.keySet().retainAll(marks.keySet());
+            bucket.place(marks);
+            context.sleep();
+            bucket.place(own);
+        }
+        return "the first";
+    }
+
+    private static Octets mark(String installation) {
+        return Octets.wrap(
+                (installation + " 0000000000000007\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    private static FakeObjects first(FaultContext context) {
+        return context.cluster().buckets().orElseThrow().both().getFirst().objects();
+    }
+
+    private static void during(FaultContext context, Map<ObjectFault, Double> chances)
+            throws InterruptedException {
+        during(context, it -> chances.forEach(it.objects()::set), it -> it.objects().heal());
+    }
+
+    private static void during(FaultContext context, FakeS3.Transport transport)
+            throws InterruptedException {
+        during(context, it -> it.set(transport), it -> it.set(FakeS3.Transport.SOUND));
+    }
+
+    /** Moving resumes afterwards, so that the next fault has something to hit. */
+    private static void during(
+            FaultContext context, Consumer<FakeS3> inject, Consumer<FakeS3> remove)
+            throws InterruptedException {
+        List<FakeS3> both = context.cluster().buckets().orElseThrow().both();
+        both.forEach(inject);
+        try {
+            context.sleep();
+        } finally {
+            both.forEach(remove);
+        }
+        FaultContext.sleep(context.length().dividedBy(2));
+    }
+}

@@ -1,0 +1,129 @@
+package io.culver.faults.nemesis;
+
+import io.culver.faults.storm.StormSetting;
+import io.culver.mailbox.operation.MoveObjects;
+import io.culver.mailbox.operation.ShowObjects;
+import io.culver.model.LoginName;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.OperationsClient;
+import io.culver.testkit.bucket.FakeS3;
+import io.culver.testkit.bucket.ObjectFault;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** The two fake buckets of a storm, into which all mail moves within seconds. */
+final class StormBuckets implements AutoCloseable {
+    /** For objects that nothing names: the lists and waiting times below take about a minute. */
+    private static final Duration QUIET = Duration.ofMinutes(10);
+
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private final FakeS3 first;
+    private final FakeS3 second;
+
+    StormBuckets() throws IOException {
+        first = new FakeS3();
+        second = new FakeS3();
+    }
+
+    List<FakeS3> both() {
+        return List.of(first, second);
+    }
+
+    /**
+     * Lines for the configuration file, below {@code culver}. A fake loses objects for one second.
+     */
+    String configuration() {
+        Map<String, Object> keys = new TreeMap<>(first.settings("objects"));
+        keys.putAll(second.settings("objects.second"));
+        Map.of(
+                        "delete-rows",
+                        "true",
+                        "after",
+                        "0s",
+                        "settle",
+                        "4s",
+                        "delete-after",
+                        "1s",
+                        "abandon",
+                        "10s",
+                        "keep",
+                        "10s",
+                        "audit",
+                        "20s",
+                        "round",
+                        "3s")
+                .forEach((key, value) -> keys.put("objects." + key, value));
+        return keys.entrySet().stream()
+                .map(it -> "  %s: \"%s\"\n".formatted(it.getKey(), it.getValue()))
+                .collect(Collectors.joining());
+    }
+
+    /**
+     * After the load: moves the rest, reads all mail, and waits until the buckets have only named
+     * objects.
+     *
+     * @return what was found
+     * @throws IOException if mail is lost, wrong or has not moved, or unnamed objects stay
+     */
+    String finish(AdministrationClient administration, int users)
+            throws IOException, InterruptedException {
+        var operations = new OperationsClient(administration.channel());
+        operations.follow(new MoveObjects(List.of()), _ -> {});
+        List<String> differences = new ArrayList<>();
+        for (int user = 0; user < users; user++) {
+            var _ =
+                    administration.verify(
+                            new LoginName(StormSetting.user(user)),
+                            true,
+                            _ -> {},
+                            differences::add);
+        }
+        if (!differences.isEmpty()) {
+            throw new IOException("mail is lost or wrong: " + differences);
+        }
+        long end = System.nanoTime() + QUIET.toNanos();
+        while (true) {
+            ShowObjects.Shown shown = operations.run(new ShowObjects(List.of()));
+            long moved = shown.mail().getLast().messages();
+            List<Long> objects =
+                    both().stream()
+                            .map(it ->
+                                    it.objects().contents().keySet().stream()
+                                            .filter(name -> name.contains("/"))
+                                            .count())
+                            .toList();
+            if (moved > 0
+                    && moved == shown.mail().stream().mapToLong(ShowObjects.Mail::messages).sum()
+                    && objects.stream().allMatch(it -> it == shown.objects())
+                    && shown.lost() == 0) {
+                return "Buckets: all %d messages in %d objects, 0 lost or wrong, 0 unnamed objects; faults %s"
+                        .formatted(moved, shown.objects(), injected());
+            }
+            if (System.nanoTime() > end) {
+                throw new IOException(
+                        "the buckets have " + objects + " objects, and the store says " + shown);
+            }
+            FaultContext.sleep(POLL);
+        }
+    }
+
+    private Map<ObjectFault, Long> injected() {
+        Map<ObjectFault, Long> all = new TreeMap<>();
+        both().forEach(it ->
+                it.objects()
+                        .injected()
+                        .forEach((fault, times) -> all.merge(fault, times, Long::sum)));
+        return all;
+    }
+
+    @Override
+    public void close() {
+        both().forEach(FakeS3::close);
+    }
+}
