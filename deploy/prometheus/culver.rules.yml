@@ -57,6 +57,29 @@ groups:
         annotations:
           summary: "Damaged messages were found at {{ $labels.instance }}"
           runbook: docs/repair.md#damaged-account
+      - alert: CulverObjectsPaused
+        expr: >-
+          culver_objects_paused == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "Moving mail to the bucket is paused at {{ $labels.instance }}: {{ $labels.cause }}"
+          runbook: docs/object-storage.md#when-something-is-wrong
+      - alert: CulverParcelsLost
+        expr: >-
+          increase(culver_objects_lost_parcels_total[1h]) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "A bucket has lost old mail, as {{ $labels.instance }} has found"
+          runbook: docs/object-storage.md#when-something-is-wrong
+      - alert: CulverOldMailStays
+        expr: >-
+          increase(culver_objects_failures_total[12h]) > 0
+        for: 3d
+        labels: {severity: info}
+        annotations:
+          summary: "Old mail of some accounts does not move at {{ $labels.instance }}"
+          runbook: docs/repair.md#old-mail-stays
       - alert: CulverOutcomesUnknown
         expr: >-
           rate(culver_owner_commit_unknown_total[5m]) > 0

@@ -85,7 +85,7 @@ public final class MoveRounds {
             while (true) {
                 try {
                     environment.watch().check();
-                } catch (BucketException | MailException e) {
+                } catch (RuntimeException e) { // the next pause ends the loop if the node stops
                     log.atDebug().setCause(e).log("Buckets not checked; the alarms name the cause");
                 }
                 afterEach.run();

@@ -8,7 +8,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
-import java.io.UncheckedIOException;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Clock;
@@ -23,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -167,7 +165,11 @@ public final class S3Bucket implements Bucket {
         var request = ListObjectsV2Request.builder().bucket(config.bucket()).prefix(prefix);
         while (true) {
             ListObjectsV2Response page = call(() -> writing.listObjectsV2(request.build()));
-            page.contents().forEach(it -> visitor.accept(new Listed(it.key(), it.size())));
+            page.contents()
+                    .forEach(it ->
+                            visitor.accept(
+                                    new Listed(
+                                            it.key(), Objects.requireNonNullElse(it.size(), 0L))));
             if (!Boolean.TRUE.equals(page.isTruncated()) || page.nextContinuationToken() == null) {
                 return;
             }
@@ -201,7 +203,7 @@ public final class S3Bucket implements Bucket {
                             : Objects.requireNonNullElse(e.awsErrorDetails().errorMessage(), "");
             throw failure(
                     fault(e.statusCode(), code(e)), e.statusCode() + " " + code(e) + " " + text);
-        } catch (SdkException | UncheckedIOException e) {
+        } catch (RuntimeException e) { // the SDK throws several kinds for what is no S3 server
             throw failure(
                     BucketFault.AWAY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
         }
