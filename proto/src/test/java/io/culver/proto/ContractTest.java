@@ -27,6 +27,7 @@ import io.culver.proto.storage.v1.CredentialProto;
 import io.culver.proto.storage.v1.EntryProto;
 import io.culver.proto.storage.v1.IndexProto;
 import io.culver.proto.storage.v1.LoginsProto;
+import io.culver.proto.storage.v1.ParcelProto;
 import io.culver.proto.storage.v1.SortKeysProto;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,6 +73,7 @@ class ContractTest {
                     IndexProto.getDescriptor(),
                     CredentialProto.getDescriptor(),
                     LoginsProto.getDescriptor(),
+                    ParcelProto.getDescriptor(),
                     SortKeysProto.getDescriptor());
 
     @Test

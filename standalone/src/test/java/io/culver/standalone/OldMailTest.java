@@ -9,7 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.file.PrivateFiles;
 import io.culver.model.Octets;
+import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.ConfigurationCheck;
 import io.culver.standalone.server.CulverServer;
@@ -29,9 +31,14 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -162,6 +169,88 @@ class OldMailTest {
             var _ = bucket.takeRequests();
             work.accept(client);
             return bucket.takeRequests().size();
+        }
+    }
+
+    @Test
+    void theDiskIsFreed() throws IOException {
+        try (BucketServer server = serve(Map.of())) {
+            server.fill(IntStream.range(0, 20).mapToObj(it -> mail(it, 1_000_000)).toList());
+            assertTrue(storedOctets() > 14_000_000);
+            server.run("objects move");
+        }
+        assertTrue(storedOctets() < 2_000_000);
+    }
+
+    private long storedOctets() throws IOException {
+        try (Stream<Path> files = Files.list(data().resolve("store/rocksdb"))) {
+            return files.mapToLong(it -> it.toFile().length()).sum();
+        }
+    }
+
+    @Test
+    void anIndexComesBackFromItsCopyInTheBucket() throws IOException {
+        Map<String, Object> settings = new HashMap<>(bucket.settings("culver.objects"));
+        settings.put("culver.search.copies", "always");
+        try (CulverServer server = Commands.serve(data(), settings);
+                var administration = AdministrationClient.open(data())) {
+            Commands.addAccount(administration, "ada");
+            try (ImapClient client = BucketServer.inbox(server)) {
+                IntStream.range(0, 12)
+                        .forEach(it -> client.append("INBOX", mail(it, 200_000)).orThrow());
+                Commands.run(0, "search", "rebuild", "ada", "--data=" + data());
+            }
+        }
+        assertTrue(bucket.takeRequests().stream().anyMatch(it -> it.matches("PUT .*/b0c4e700-.*")));
+        PrivateFiles.deleteDirectory(data().resolve("search"));
+        try (CulverServer server = Commands.serve(data(), settings);
+                ImapClient client = BucketServer.inbox(server)) {
+            assertEquals(
+                    "* SEARCH 8",
+                    client.command("SEARCH BODY harbour7x")
+                            .orThrow()
+                            .untagged()
+                            .getFirst()
+                            .text()
+                            .strip());
+            eventually(() ->
+                    bucket.takeRequests().stream()
+                            .anyMatch(it -> it.matches("GET .*/b0c4e700-.*")));
+        }
+    }
+
+    @Test
+    @Tag("proof")
+    void aBucketThatHangsDelaysNoNewMail() throws Exception {
+        List<byte[]> all = IntStream.rangeClosed(1, 40).mapToObj(it -> mail(it, 300_000)).toList();
+        try (BucketServer server = serve(Map.of());
+                ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            server.fill(all);
+            server.run("objects move");
+            bucket.set(FakeS3.Transport.HANGS);
+            List<Future<String>> readers =
+                    IntStream.rangeClosed(1, 12)
+                            .mapToObj(it ->
+                                    threads.submit(() -> {
+                                        try (ImapClient client = server.inbox()) {
+                                            return client.command(
+                                                            "FETCH " + 3 * it + " BODY.PEEK[]")
+                                                    .status();
+                                        }
+                                    }))
+                            .toList();
+            try (ImapClient client = server.inbox()) {
+                int appended = 0;
+                for (; readers.stream().noneMatch(Future::isDone); appended++) {
+                    client.append("INBOX", mail(0, 100)).orThrow();
+                }
+                assertTrue(appended > 50, appended + " appended");
+                for (Future<String> reader : readers) {
+                    assertTrue(reader.get().startsWith("NO [UNAVAILABLE]"), reader.get());
+                }
+                bucket.set(FakeS3.Transport.SOUND);
+                fetch(client, all, 3);
+            }
         }
     }
 

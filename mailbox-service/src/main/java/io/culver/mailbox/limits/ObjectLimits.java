@@ -107,10 +107,13 @@ public final class ObjectLimits {
     public static final int READ_ATTEMPTS = 4;
 
     /**
-     * How long a reader waits for one attempt, and the time after which it makes no other: together
-     * less than front ends wait.
+     * How long a reader waits for one attempt: two buckets may hang in turn. Less than front ends
+     * wait.
      */
-    public static final Duration READ_TIME = Duration.ofSeconds(10);
+    public static final Duration READ_TIME = Duration.ofSeconds(20);
+
+    /** The time after which a reader does not try again if a bucket has not answered. */
+    public static final Duration RETRY_TIME = Duration.ofSeconds(3);
 
     /** Failed reads in a row after which a bucket gets one request at a time. */
     public static final int FAILED_READS = 3;

@@ -84,6 +84,9 @@ public final class ObjectCommands {
                     }
                     new Passes(environment, tally)
                             .run(each(accounts), it -> mover.visitNow(it, begun, tally));
+                    if (accounts.isEmpty() && tally.count(Tally.Kind.FREED) > 0) {
+                        environment.store().blobs().freeDisk();
+                    }
                 });
     }
 

@@ -57,7 +57,7 @@ public final class ObjectStorage implements AutoCloseable {
 
     /** A deleter that also ends the copies in the buckets. */
     public ContentDeleter deleting(ContentDeleter rows) {
-        return new KeyDeleter(rows, environment.records());
+        return new KeyDeleter(rows, environment.records(), readers::forget);
     }
 
     public LargeFiles files() {
@@ -88,7 +88,7 @@ public final class ObjectStorage implements AutoCloseable {
                 Thread.startVirtualThread(() ->
                         rounds.watch(() -> {
                             checked.countDown();
-                            readers.tick();
+                            readers.afterCheck();
                         })));
         refuseForeignBucket(checked);
         if (environment.config().deletesRows()) {

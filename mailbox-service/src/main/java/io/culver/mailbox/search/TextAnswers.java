@@ -142,7 +142,7 @@ public final class TextAnswers {
             List<EmailId> rest,
             ModSeq minSeq) {
         try {
-            return joined(indexed, scan.scan(account, texts, rest));
+            return joined(indexed, scan.scanNewMail(account, texts, rest));
         } catch (MailException refusal) {
             requireUnavailable(refusal);
             return index.query(account, texts, minSeq, Duration.ZERO).matches();

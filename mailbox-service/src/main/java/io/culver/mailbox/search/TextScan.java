@@ -8,6 +8,7 @@ import io.culver.mailbox.ingest.BlobReader;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
 import io.culver.mime.text.AttachedDocuments;
@@ -110,6 +111,20 @@ public final class TextScan {
      */
     public List<TextMatches> scan(
             AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
+        return scan(store.blobs(), account, texts, emails);
+    }
+
+    /**
+     * The same for a search that can wait for its index instead: it also fails for mail in a
+     * bucket.
+     */
+    List<TextMatches> scanNewMail(
+            AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
+        return scan(store.blobs().withoutBuckets(), account, texts, emails);
+    }
+
+    private List<TextMatches> scan(
+            BlobStore blobs, AccountId account, List<SearchCriteria> texts, List<EmailId> emails) {
         if (!canScan(texts, emails.size())) {
             throw MailboxLimit.SCANNED_MESSAGES.refusal();
         }
@@ -118,6 +133,7 @@ public final class TextScan {
         List<Roaring64NavigableMap> found =
                 wanted.stream().map(_ -> new Roaring64NavigableMap()).toList();
         read(
+                blobs,
                 account,
                 emails,
                 wanted,
@@ -157,10 +173,25 @@ public final class TextScan {
             List<SearchCriteria.OfText> wanted,
             Budget budget,
             Visitor visitor) {
+        read(store.blobs(), account, emails, wanted, budget, visitor);
+    }
+
+    private void read(
+            BlobStore blobs,
+            AccountId account,
+            List<EmailId> emails,
+            List<SearchCriteria.OfText> wanted,
+            Budget budget,
+            Visitor visitor) {
         boolean isHeader = wanted.stream().allMatch(TextScan::isAboutHeader);
         var reading =
                 new Reading(
-                        account, isHeader, budget, clock.instant().plus(budget.time()), visitor);
+                        blobs,
+                        account,
+                        isHeader,
+                        budget,
+                        clock.instant().plus(budget.time()),
+                        visitor);
         boolean isTurn = false;
         try {
             isTurn = turns.tryAcquire(budget.time().toMillis(), TimeUnit.MILLISECONDS);
@@ -189,20 +220,28 @@ public final class TextScan {
         private final Budget budget;
         private final Instant end;
         private final Visitor visitor;
+        private final BlobStore octets;
         private final BlobReader reader;
         private long octetsLeft;
 
         /**
          * @param isHeader whether the headers of the messages are enough
          */
-        Reading(AccountId account, boolean isHeader, Budget budget, Instant end, Visitor visitor) {
+        Reading(
+                BlobStore octets,
+                AccountId account,
+                boolean isHeader,
+                Budget budget,
+                Instant end,
+                Visitor visitor) {
             this.account = account;
             this.isHeader = isHeader;
             this.budget = budget;
             this.end = end;
             this.visitor = visitor;
             this.octetsLeft = budget.octets().octets();
-            reader = new BlobReader(store.blobs(), account);
+            this.octets = octets;
+            reader = new BlobReader(octets, account);
         }
 
         void readAll(List<EmailId> emails) {
@@ -250,12 +289,7 @@ public final class TextScan {
             // The first reader fetches several messages at once, of which another may be damaged.
             Optional<List<SparseMessage.Piece>> pieces =
                     pieces(reader, email, meta, spans)
-                            .or(() ->
-                                    pieces(
-                                            new BlobReader(store.blobs(), account),
-                                            email,
-                                            meta,
-                                            spans));
+                            .or(() -> pieces(new BlobReader(octets, account), email, meta, spans));
             if (pieces.isEmpty()) {
                 damages.report(account, email);
             }

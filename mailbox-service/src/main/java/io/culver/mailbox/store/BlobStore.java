@@ -37,6 +37,14 @@ public interface BlobStore {
         return get(blob, chunk);
     }
 
+    /** Frees the disk of deleted chunks now, if the store can. May take minutes. */
+    default void freeDisk() {}
+
+    /** The same store, but mail that only a bucket has fails with {@code UNAVAILABLE} at once. */
+    default BlobStore withoutBuckets() {
+        return this;
+    }
+
     /** The same store without its cache, for those who read much, and each chunk once. */
     default BlobStore uncached() {
         return this;

@@ -162,7 +162,10 @@ class MoverTest {
         emails.forEach(mail.living::remove);
         assertEquals(
                 emails.size(),
-                new KeyDeleter(new DeleteContents(store.messages(), store.blobs()), node.records())
+                new KeyDeleter(
+                                new DeleteContents(store.messages(), store.blobs()),
+                                node.records(),
+                                _ -> {})
                         .delete(ACCOUNT, emails));
     }
 
@@ -179,6 +182,22 @@ class MoverTest {
         assertEquals(300, moved());
         assertEquals(2, parcels(first).size());
         assertReadable();
+    }
+
+    @Test
+    void aSearchThatCanWaitForItsIndexReadsNoBucket() {
+        EmailId old = add(255, 100).getFirst();
+        pass(9);
+        EmailId recent = add(1, 100).getFirst();
+        first.set(ObjectFault.HIDES, 1);
+        BlobStore blobs = new ObjectReaders(node).blobs().withoutBuckets();
+        assertEquals(
+                MailError.UNAVAILABLE,
+                assertThrows(MailException.class, () -> ModelMail.read(blobs, old, blob(old)))
+                        .error());
+        assertEquals(
+                blob(recent).size().octets(), ModelMail.read(blobs, recent, blob(recent)).size());
+        assertEquals(Map.of(), first.injected());
     }
 
     @Test

@@ -227,7 +227,8 @@ final class ObjectSimulation {
                             ? new DeleteContents(world.store.messages(), world.store.blobs())
                             : new KeyDeleter(
                                     new DeleteContents(store.messages(), store.blobs()),
-                                    node.environment.records());
+                                    node.environment.records(),
+                                    _ -> {});
             count("messages expired", deleter.delete(ACCOUNT, expired));
             expired.forEach(mail.expunged::remove);
         }

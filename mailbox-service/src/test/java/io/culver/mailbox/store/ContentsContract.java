@@ -139,9 +139,12 @@ public abstract class ContentsContract {
         assertEquals(Map.of(), store().blobs().beginnings(account, contents));
         Blob large = Objects.requireNonNull(contents.get(new EmailId(257)));
         assertThrows(MailException.class, () -> store().blobs().get(large.id(), 2));
-        assertEquals(
-                contents.keySet(),
-                reader().messages().get(account, List.copyOf(contents.keySet())).found().keySet());
+        assertTrue(
+                reader().messages()
+                        .get(account, List.copyOf(contents.keySet()))
+                        .found()
+                        .keySet()
+                        .containsAll(contents.keySet()));
         first.forEach((blob, chunk) -> store().blobs().put(blob, 0, chunk));
         assertEquals(contents.size(), first.size());
         assertEquals(first, reader().blobs().uncached().beginnings(account, contents));

@@ -22,7 +22,7 @@ public final class ClusterNode {
     private final int port = ReservedPort.next();
     private final int managementPort = ReservedPort.next();
     private final Map<String, Object> settings = new TreeMap<>();
-    private final String javaOptions;
+    private String javaOptions;
     private CulverBuild build;
     private int heapMebibytes = 384;
     private int starts;
@@ -68,6 +68,11 @@ public final class ClusterNode {
     /** Sets the heap for the next start. */
     public void setHeap(int mebibytes) {
         heapMebibytes = mebibytes;
+    }
+
+    /** Replaces the options of the JVM for the next start. */
+    public void setJavaOptions(String options) {
+        javaOptions = options;
     }
 
     /** Sets the version for the next start. */

@@ -48,6 +48,30 @@ class ConfigFileTest {
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
               administration: {port: 5}
+              objects:
+                endpoint: e
+                bucket: b
+                region: r
+                access-key: a
+                secret-key: s
+                access-key-file: af
+                secret-key-file: sf
+                authority: t
+                path-style: false
+                second:
+                  {endpoint: e2, bucket: b2, region: r2, access-key: a2, secret-key: s2, access-key-file: af2,
+                   secret-key-file: sf2, authority: t2, path-style: true}
+                delete-rows: true
+                single-copy: false
+                keys: k
+                mebibytes-per-second: 8
+                after: 1s
+                settle: 2s
+                delete-after: 3s
+                abandon: 4s
+                keep: 5s
+                audit: 6s
+                round: 7s
               embedded: {cache-mebibytes: 6, upgrade-format: true}
               cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true}
               management: {enabled: true, address: m, port: 8}
@@ -139,6 +163,34 @@ class ConfigFileTest {
                     new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", false, ""),
                     settings.lmtp());
             assertEquals(new SieveSettings(false, 4190), settings.sieve());
+        }
+    }
+
+    @Test
+    void keysOfBucketsReachTheirPlaces() throws IOException {
+        try (Settings settings =
+                Settings.of(
+                        ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL)))) {
+            var first = new FirstBucketSettings("e", "b", "r", "a", "s", "af", "sf", "t", false);
+            var second =
+                    new SecondBucketSettings(
+                            "e2", "b2", "r2", "a2", "s2", "af2", "sf2", "t2", true);
+            assertEquals(
+                    new ObjectSettings(
+                            first,
+                            second,
+                            true,
+                            false,
+                            "k",
+                            8,
+                            seconds(1),
+                            seconds(2),
+                            seconds(3),
+                            seconds(4),
+                            seconds(5),
+                            seconds(6),
+                            seconds(7)),
+                    settings.objects());
         }
     }
 

@@ -333,6 +333,16 @@ public final class Database implements AutoCloseable {
         }
     }
 
+    /** Frees the room of deleted rows however few they are, and waits for that. */
+    public void freeNow(ColumnFamily family) {
+        DeletedValues values = Objects.requireNonNull(deletedValues.get(family));
+        try {
+            CompletableFuture.runAsync(() -> free(values), cleaner).join();
+        } catch (RejectedExecutionException _) {
+            // The store is closing.
+        }
+    }
+
     private void free(DeletedValues values) {
         use.readLock().lock();
         try {

@@ -8,19 +8,23 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /** Deletes contents together with their keys, which ends their copies in the buckets. */
 public final class KeyDeleter implements ContentDeleter {
     private final ContentDeleter rows;
     private final ParcelRecords records;
+    private final Consumer<AccountId> onRemoval;
 
     /**
      * Adds to a deleter.
      *
      * @param rows deletes what the store itself has
+     * @param onRemoval called when an account has no key any more
      */
-    public KeyDeleter(ContentDeleter rows, ParcelRecords records) {
+    public KeyDeleter(ContentDeleter rows, ParcelRecords records, Consumer<AccountId> onRemoval) {
+        this.onRemoval = onRemoval;
         this.rows = rows;
         this.records = records;
     }
@@ -71,6 +75,7 @@ public final class KeyDeleter implements ContentDeleter {
     @Override
     public void forget(AccountId account) {
         records.forget(account, () -> true);
+        onRemoval.accept(account);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.culver.storage.NeedsBucket;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
@@ -86,39 +87,13 @@ final class RowDeletion {
         AccountId account = visit.account();
         Instant now = environment.now();
         Instant until = now.plus(environment.times().lease());
-        var isTaken = new AtomicBoolean();
-        Label label =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it -> {
-                                    isTaken.set(
-                                            !it.deletingUntil().isAfter(now)
-                                                    && it.parcel(parcel.id())
-                                                            .filter(same ->
-                                                                    same.stage() == parcel.stage()
-                                                                            && same.copies() > 0)
-                                                            .isPresent());
-                                    return isTaken.get()
-                                            ? it.changing(
-                                                            parcel.id(),
-                                                            Stage.INSTALLED,
-                                                            same ->
-                                                                    matching(same, contents)
-                                                                            .at(
-                                                                                    Stage.DELETING,
-                                                                                    now))
-                                                    .withDeletingUntil(until)
-                                            : it;
-                                });
-        if (!isTaken.get()) {
-            visit.waitsUntil(label.deletingUntil());
+        Optional<Label> label = takeLease(account, partition, parcel, contents, now);
+        if (label.isEmpty()) {
+            visit.waitsUntil(environment.records().label(account, partition).deletingUntil());
             return;
         }
         List<Content> named =
-                label.parcel(parcel.id()).stream()
+                label.get().parcel(parcel.id()).stream()
                         .flatMap(it -> it.emails().stream())
                         .flatMap(it -> Stream.ofNullable(contents.get(it)))
                         .toList();
@@ -153,6 +128,44 @@ final class RowDeletion {
                                                         .withDeletingUntil(Instant.EPOCH)
                                                 : it);
         visit.tally().add(Tally.Kind.FREED, named.size());
+    }
+
+    /** Returns the label; empty if another node has the lease, or the parcel has changed. */
+    private Optional<Label> takeLease(
+            AccountId account,
+            long partition,
+            Parcel parcel,
+            Map<EmailId, Content> contents,
+            Instant now) {
+        var isTaken = new AtomicBoolean();
+        Label label =
+                environment
+                        .records()
+                        .changeLabel(
+                                account,
+                                partition,
+                                it -> {
+                                    isTaken.set(
+                                            !it.deletingUntil().isAfter(now)
+                                                    && it.parcel(parcel.id())
+                                                            .filter(same ->
+                                                                    same.stage() == parcel.stage()
+                                                                            && same.copies() > 0)
+                                                            .isPresent());
+                                    return isTaken.get()
+                                            ? it.changing(
+                                                            parcel.id(),
+                                                            Stage.INSTALLED,
+                                                            same ->
+                                                                    matching(same, contents)
+                                                                            .at(
+                                                                                    Stage.DELETING,
+                                                                                    now))
+                                                    .withDeletingUntil(
+                                                            now.plus(environment.times().lease()))
+                                            : it;
+                                });
+        return isTaken.get() ? Optional.of(label) : Optional.empty();
     }
 
     /**

@@ -11,6 +11,8 @@ import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -58,9 +60,9 @@ final class BucketReads {
         }
         try {
             boolean hasFailed = false;
-            for (int i = 0; i < sources.size(); i++) {
+            for (Source source : inOrder(first)) {
                 try {
-                    Optional<Octets> found = sources.get((first + i) % sources.size()).read(extent);
+                    Optional<Octets> found = source.read(extent);
                     if (found.isPresent()) {
                         return found;
                     }
@@ -74,6 +76,20 @@ final class BucketReads {
             return Optional.empty();
         } finally {
             free.release(needed);
+        }
+    }
+
+    /** One that fails is last. */
+    private List<Source> inOrder(int first) {
+        List<Source> order = new ArrayList<>(sources);
+        Collections.rotate(order, -first);
+        return order.getFirst().isFailing() ? order.reversed() : order;
+    }
+
+    /** Gives the buckets their turns again if they have passed their check. */
+    void afterCheck() {
+        if (watch.isSound()) {
+            sources.forEach(it -> it.failures.set(0));
         }
     }
 

@@ -68,6 +68,10 @@ final class KnownLabels {
         return Optional.ofNullable(keys.getIfPresent(account)).or(() -> freshKey(account));
     }
 
+    void forgetKey(AccountId account) {
+        keys.invalidate(account);
+    }
+
     Optional<SealingKey> freshKey(AccountId account) {
         Optional<SealingKey> key = environment.keys().find(account);
         key.ifPresent(it -> keys.put(account, it));

@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.objects.access.ObjectEnvironment;
 import io.culver.mailbox.search.LargeFiles;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
 import java.util.concurrent.Executor;
 
 /** Creates the objects that read from the buckets. */
@@ -11,6 +12,8 @@ public final class ObjectReaders {
     /** Room for two requests of the largest size, and for as much again. */
     private static final long LEAST_OCTETS = 4L * ObjectLimits.REQUEST_OCTETS;
 
+    private final BucketReads reads;
+    private final KnownLabels labels;
     private final Ranges ranges;
     private final ParcelBlobs blobs;
     private final BucketFiles files;
@@ -20,8 +23,8 @@ public final class ObjectReaders {
         Executor threads = environment.threads();
         long octets =
                 Math.max(LEAST_OCTETS, Runtime.getRuntime().maxMemory() / ObjectLimits.HEAP_SHARE);
-        var reads = new BucketReads(environment.buckets(), environment.watch(), octets);
-        var labels = new KnownLabels(environment, octets / 2);
+        reads = new BucketReads(environment.buckets(), environment.watch(), octets);
+        labels = new KnownLabels(environment, octets / 2);
         ranges = new Ranges(reads, threads, environment.clock(), octets);
         var ahead =
                 new ReadAhead(
@@ -35,7 +38,7 @@ public final class ObjectReaders {
                 new ParcelBlobs(
                         environment.store().blobs(),
                         labels,
-                        new ParcelReader(environment, labels, reads, ranges, ahead),
+                        new ParcelReader(environment, labels, reads, ranges, ahead)::read,
                         ahead);
         files = new BucketFiles(environment, labels, reads, ranges);
     }
@@ -48,8 +51,17 @@ public final class ObjectReaders {
         return files;
     }
 
-    /** Frees memory that has not been used for a while. Does not block. */
-    public void tick() {
+    /** Forgets the key of a removed account, whose email ids may be given again. */
+    public void forget(AccountId account) {
+        labels.forgetKey(account);
+    }
+
+    /**
+     * To be called after each check of the buckets. Also frees memory that has not been used for a
+     * while.
+     */
+    public void afterCheck() {
+        reads.afterCheck();
         ranges.trim();
     }
 }

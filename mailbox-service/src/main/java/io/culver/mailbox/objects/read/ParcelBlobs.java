@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -36,10 +37,14 @@ public final class ParcelBlobs implements BlobStore {
 
     private final BlobStore rows;
     private final KnownLabels labels;
-    private final ParcelReader reader;
+    private final BiFunction<AccountId, List<Chunk>, ParcelReader.Result> reader;
     private final ReadAhead ahead;
 
-    ParcelBlobs(BlobStore rows, KnownLabels labels, ParcelReader reader, ReadAhead ahead) {
+    ParcelBlobs(
+            BlobStore rows,
+            KnownLabels labels,
+            BiFunction<AccountId, List<Chunk>, ParcelReader.Result> reader,
+            ReadAhead ahead) {
         this.rows = rows;
         this.labels = labels;
         this.reader = reader;
@@ -149,9 +154,11 @@ public final class ParcelBlobs implements BlobStore {
                                                 && chunk < it.message().chunks())
                                 .map(it -> new Chunk(it, chunk, isAlone))
                                 .toList();
-                ParcelReader.Result result = reader.read(account, wanted);
-                take(result.found());
-                lost.addAll(result.lost());
+                if (!wanted.isEmpty()) {
+                    ParcelReader.Result result = reader.apply(account, wanted);
+                    take(result.found());
+                    lost.addAll(result.lost());
+                }
             } catch (MailException e) {
                 // A damaged label fails when its messages are read alone.
                 failure =
@@ -168,6 +175,17 @@ public final class ParcelBlobs implements BlobStore {
     @Override
     public BlobStore uncached() {
         return new ParcelBlobs(rows.uncached(), labels, reader, ahead);
+    }
+
+    @Override
+    public BlobStore withoutBuckets() {
+        return new ParcelBlobs(
+                rows,
+                labels,
+                (_, _) -> {
+                    throw BucketReads.unavailable();
+                },
+                ahead);
     }
 
     @Override

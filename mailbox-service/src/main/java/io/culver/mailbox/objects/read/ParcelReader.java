@@ -59,7 +59,7 @@ final class ParcelReader {
      */
     Result read(AccountId account, List<Chunk> wanted) {
         Map<EmailId, Octets> found = HashMap.newHashMap(wanted.size());
-        Instant end = environment.now().plus(ObjectLimits.READ_TIME);
+        Instant end = environment.now().plus(ObjectLimits.RETRY_TIME);
         List<Chunk> rest = wanted;
         boolean isAway = false;
         for (int attempt = 0; attempt < ObjectLimits.READ_ATTEMPTS && !rest.isEmpty(); attempt++) {

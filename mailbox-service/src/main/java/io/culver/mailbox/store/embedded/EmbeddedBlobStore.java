@@ -121,6 +121,11 @@ final class EmbeddedBlobStore implements BlobStore {
                         }));
     }
 
+    @Override
+    public void freeDisk() {
+        database.freeNow(ColumnFamily.CHUNK);
+    }
+
     private static byte[] key(BlobId blob, int chunk) {
         return RowKeys.of(blob.value(), chunk);
     }
