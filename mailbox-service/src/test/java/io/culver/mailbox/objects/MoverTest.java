@@ -318,6 +318,22 @@ class MoverTest {
     }
 
     @Test
+    void aParcelThatIsWrittenAgainLeavesNoKeyOfWhatAnEarlierVersionHasDeleted() {
+        EmailId deleted = add(255, 100).getFirst();
+        pass(9);
+        mail.living.remove(deleted);
+        assertEquals(
+                1,
+                new DeleteContents(store.messages(), store.blobs())
+                        .delete(ACCOUNT, List.of(deleted)));
+        node = node(SealingKeys.none(), first, second);
+        pass(9);
+        assertEquals(
+                Set.copyOf(mail.living.keySet()),
+                node.records().label(ACCOUNT, 0).emails(_ -> true));
+    }
+
+    @Test
     void damagedMailStaysAndIsReported() {
         EmailId damaged = add(255, 100).get(7);
         store.blobs().put(blob(damaged).id(), 0, Octets.wrap(new byte[50]));

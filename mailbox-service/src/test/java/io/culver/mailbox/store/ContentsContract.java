@@ -139,12 +139,11 @@ public abstract class ContentsContract {
         assertEquals(Map.of(), store().blobs().beginnings(account, contents));
         Blob large = Objects.requireNonNull(contents.get(new EmailId(257)));
         assertThrows(MailException.class, () -> store().blobs().get(large.id(), 2));
-        assertTrue(
-                reader().messages()
-                        .get(account, List.copyOf(contents.keySet()))
-                        .found()
-                        .keySet()
-                        .containsAll(contents.keySet()));
+        contents.keySet()
+                .forEach(it ->
+                        assertEquals(
+                                Set.of(it),
+                                reader().messages().get(account, List.of(it)).found().keySet()));
         first.forEach((blob, chunk) -> store().blobs().put(blob, 0, chunk));
         assertEquals(contents.size(), first.size());
         assertEquals(first, reader().blobs().uncached().beginnings(account, contents));

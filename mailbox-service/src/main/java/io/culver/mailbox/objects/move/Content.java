@@ -70,6 +70,12 @@ record Content(
         return all;
     }
 
+    /** Whether a content has a meta, even a damaged one. */
+    static boolean exists(MessageStore metas, AccountId account, EmailId email) {
+        MetaPage page = metas.get(account, List.of(email));
+        return !page.found().isEmpty() || !page.damaged().isEmpty();
+    }
+
     private static Optional<Content> of(AccountId account, EmailId email, StoredMeta stored) {
         try {
             MessageMeta meta = stored.decode();

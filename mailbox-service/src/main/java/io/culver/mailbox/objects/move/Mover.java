@@ -207,7 +207,7 @@ public final class Mover {
                             partition,
                             label,
                             it -> needsRewriting(it) && Collections.disjoint(it.emails(), pending),
-                            it -> packer.pack(visit, it.emails(), Optional.of(it.id())));
+                            it -> packer.rewrite(visit, partition, it));
             List<EmailId> chosen = choice.of(partition, label, visit);
             if (!chosen.isEmpty()) {
                 packer.pack(visit, chosen, Optional.empty());

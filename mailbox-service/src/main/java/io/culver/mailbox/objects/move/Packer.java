@@ -18,6 +18,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Plans parcels, and writes them to all buckets. Thread-safe. */
 final class Packer {
@@ -58,6 +59,32 @@ final class Packer {
                 }
             });
         }
+    }
+
+    /**
+     * Writes a parcel again. A node without a bucket may have deleted contents of it, whose keys
+     * would keep it for ever.
+     */
+    void rewrite(Visit visit, long partition, Parcel parcel) {
+        Set<EmailId> deleted =
+                parcel.emails().stream()
+                        .filter(it ->
+                                !visit.survey().contains(it)
+                                        && !Content.exists(
+                                                environment.store().messages(),
+                                                visit.account(),
+                                                it))
+                        .collect(Collectors.toSet());
+        if (!deleted.isEmpty()) {
+            var _ =
+                    environment
+                            .records()
+                            .changeLabel(
+                                    visit.account(),
+                                    partition,
+                                    it -> it.without(deleted::contains));
+        }
+        pack(visit, parcel.emails(), Optional.of(parcel.id()));
     }
 
     /** Messages whose header is too large for the meta stay: lists of messages need it. */

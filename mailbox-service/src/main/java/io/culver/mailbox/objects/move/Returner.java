@@ -7,7 +7,6 @@ import io.culver.mailbox.objects.domain.Installation;
 import io.culver.mailbox.objects.domain.Label;
 import io.culver.mailbox.objects.domain.Parcel;
 import io.culver.mailbox.store.BlobStore;
-import io.culver.mailbox.store.MetaPage;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -163,10 +162,7 @@ public final class Returner {
         Set<EmailId> known = intact.stream().map(Content::email).collect(Collectors.toSet());
         return wanted.stream()
                 .filter(it -> !known.contains(it))
-                .filter(it -> {
-                    MetaPage page = environment.store().messages().get(account, List.of(it));
-                    return !page.found().isEmpty() || !page.damaged().isEmpty();
-                })
+                .filter(it -> Content.exists(environment.store().messages(), account, it))
                 .toList();
     }
 
