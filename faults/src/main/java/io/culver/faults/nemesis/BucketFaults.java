@@ -5,16 +5,23 @@ import io.culver.testkit.bucket.FakeObjects;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
-/** Lets the buckets fail: F49 to F53. Each way of failing lasts as long as other faults do. */
+/** Lets the buckets fail: F49 to F53. */
 final class BucketFaults {
     private static final String ID = "culver-id";
     private static final String OWNER = "culver-owner";
+
+    /** Each way of failing lasts until it has hit this often. */
+    private static final int HITS = 3;
+
+    private static final Duration LONGEST = Duration.ofMinutes(3);
 
     private BucketFaults() {}
 
@@ -44,7 +51,7 @@ final class BucketFaults {
                         0.3,
                         ObjectFault.REPEATS,
                         0.3));
-        during(context, Map.of(ObjectFault.LOSES_YOUNG, 0.05, ObjectFault.STALE_LISTS, 0.3));
+        during(context, Map.of(ObjectFault.LOSES_YOUNG, 0.2, ObjectFault.STALE_LISTS, 0.3));
         return "both";
     }
 
@@ -106,22 +113,39 @@ final class BucketFaults {
 
     private static void during(FaultContext context, Map<ObjectFault, Double> chances)
             throws InterruptedException {
-        during(context, it -> chances.forEach(it.objects()::set), it -> it.objects().heal());
+        StormBuckets buckets = context.cluster().buckets().orElseThrow();
+        Map<ObjectFault, Long> before = buckets.injected();
+        during(
+                context,
+                it -> chances.forEach(it.objects()::set),
+                it -> it.objects().heal(),
+                () ->
+                        chances.keySet().stream()
+                                .allMatch(it ->
+                                        buckets.injected().getOrDefault(it, 0L)
+                                                >= before.getOrDefault(it, 0L) + HITS));
     }
 
     private static void during(FaultContext context, FakeS3.Transport transport)
             throws InterruptedException {
-        during(context, it -> it.set(transport), it -> it.set(FakeS3.Transport.SOUND));
+        during(context, it -> it.set(transport), it -> it.set(FakeS3.Transport.SOUND), () -> true);
     }
 
     /** Moving resumes afterwards, so that the next fault has something to hit. */
     private static void during(
-            FaultContext context, Consumer<FakeS3> inject, Consumer<FakeS3> remove)
+            FaultContext context,
+            Consumer<FakeS3> inject,
+            Consumer<FakeS3> remove,
+            BooleanSupplier hasHit)
             throws InterruptedException {
         List<FakeS3> both = context.cluster().buckets().orElseThrow().both();
         both.forEach(inject);
         try {
             context.sleep();
+            Nemesis.rest(LONGEST, () -> !hasHit.getAsBoolean());
+            if (!hasHit.getAsBoolean()) {
+                throw new IllegalStateException("a fault of the buckets has hit nothing");
+            }
         } finally {
             both.forEach(remove);
         }

@@ -14,6 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The two fake buckets of a storm, into which all mail moves within seconds. */
@@ -21,14 +24,40 @@ final class StormBuckets implements AutoCloseable {
     /** For objects that nothing names: the lists and waiting times below take about a minute. */
     private static final Duration QUIET = Duration.ofMinutes(10);
 
+    /** Commands that run at once: each waits for most of its time. */
+    private static final int MOVERS = 2;
+
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private final FakeS3 first;
     private final FakeS3 second;
+    private final ExecutorService movers = Executors.newVirtualThreadPerTaskExecutor();
 
     StormBuckets() throws IOException {
         first = new FakeS3();
         second = new FakeS3();
+    }
+
+    /**
+     * Runs {@code objects move} again and again, as the rounds of a busy node are too slow to meet
+     * each fault.
+     */
+    void keepMoving(Supplier<AdministrationClient> administration) {
+        for (int i = 0; i < MOVERS; i++) {
+            var _ =
+                    movers.submit(() -> {
+                        while (!movers.isShutdown()) {
+                            try (AdministrationClient client = administration.get()) {
+                                new OperationsClient(client.channel())
+                                        .follow(new MoveObjects(List.of()), _ -> {});
+                            } catch (RuntimeException _) {
+                                // A bucket or the node has a fault.
+                            }
+                            FaultContext.sleep(POLL.dividedBy(MOVERS));
+                        }
+                        return true;
+                    });
+        }
     }
 
     List<FakeS3> both() {
@@ -73,6 +102,7 @@ final class StormBuckets implements AutoCloseable {
      */
     String finish(AdministrationClient administration, int users)
             throws IOException, InterruptedException {
+        movers.shutdownNow();
         var operations = new OperationsClient(administration.channel());
         operations.follow(new MoveObjects(List.of()), _ -> {});
         List<String> differences = new ArrayList<>();
@@ -113,7 +143,8 @@ final class StormBuckets implements AutoCloseable {
         }
     }
 
-    private Map<ObjectFault, Long> injected() {
+    /** How often each fault has hit. */
+    Map<ObjectFault, Long> injected() {
         Map<ObjectFault, Long> all = new TreeMap<>();
         both().forEach(it ->
                 it.objects()
@@ -124,6 +155,7 @@ final class StormBuckets implements AutoCloseable {
 
     @Override
     public void close() {
+        movers.shutdownNow();
         both().forEach(FakeS3::close);
     }
 }

@@ -283,6 +283,7 @@ public final class StormCluster implements AutoCloseable {
                 var _ = client.addAccount(new LoginName(StormSetting.user(i)), password);
             }
         }
+        buckets.ifPresent(it -> it.keepMoving(this::administration));
     }
 
     public List<InetSocketAddress> endpoints() {
