@@ -118,7 +118,7 @@ final class ObjectsCase {
                         "delete-after",
                         "0s",
                         "mebibytes-per-second",
-                        Trial.isLargeMachine() ? 64 : 4)
+                        Trial.isLargeMachine() ? 64 : 8)
                 .forEach((key, value) -> cluster.set("objects." + key, value));
         // Only the second compiler uses the processor's instructions for AES and SHA-256.
         cluster.mailboxes().getFirst().setJavaOptions("");
