@@ -51,7 +51,7 @@ record NodeEnvironment(
                                                 threads.calls(),
                                                 meters)));
         if (objects.isEmpty()) {
-            ObjectStorage.requireNoneNeeded(store);
+            ObjectStorage.requireNoneNeeded(store, random);
         }
         return new NodeEnvironment(
                 config,

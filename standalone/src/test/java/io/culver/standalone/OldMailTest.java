@@ -266,6 +266,9 @@ class OldMailTest {
                         assertThrows(UnusableStoreException.class, () -> Commands.serve(data()))
                                 .getMessage());
         assertTrue(refusal.contains("set culver.objects.endpoint"), refusal);
+        Files.writeString(data().resolve("store/FORMAT"), "culver-store 3\n");
+        assertThrows(UnusableStoreException.class, () -> Commands.serve(data()));
+        Files.writeString(data().resolve("store/FORMAT"), "culver-store 5\n");
         try (BucketServer server = serve(Map.of())) {
             Map<String, Octets> lost = bucket.objects().lose(it -> it.contains("/"));
             server.refuses("3 are lost or damaged", "objects return");

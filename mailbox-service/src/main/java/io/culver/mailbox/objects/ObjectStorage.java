@@ -5,6 +5,8 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.objects.access.KeyDeleter;
 import io.culver.mailbox.objects.access.ObjectEnvironment;
+import io.culver.mailbox.objects.access.ParcelRecords;
+import io.culver.mailbox.objects.domain.Installation;
 import io.culver.mailbox.objects.move.Collector;
 import io.culver.mailbox.objects.move.MoveRounds;
 import io.culver.mailbox.objects.move.Mover;
@@ -25,6 +27,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,8 +46,11 @@ public final class ObjectStorage implements AutoCloseable {
     }
 
     /** Fails with {@link UnusableStoreException} if the store has mail that only a bucket has. */
-    public static void requireNoneNeeded(Store store) {
-        if (store.parcels().needsBucket().isSet()) {
+    public static void requireNoneNeeded(Store store, RandomGenerator random) {
+        // The mark is lost if an operator has repaired the file FORMAT.
+        Optional<Installation> recorded = new ParcelRecords(store.parcels(), random).installation();
+        if (store.parcels().needsBucket().isSet()
+                || recorded.filter(Installation::hasDeletedRows).isPresent()) {
             throw new UnusableStoreException(
                     "old mail of this store is in a bucket: set culver.objects.endpoint and bucket; to do without one, run 'culver objects return' first");
         }

@@ -226,12 +226,12 @@ class EmbeddedDurabilityTest {
     @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 4\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 6\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 4, this one reads 3): run that"
+                        + " was written by a newer Culver (format 6, this one reads 5): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",
