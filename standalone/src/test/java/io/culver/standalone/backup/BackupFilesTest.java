@@ -33,7 +33,13 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class BackupFilesTest {
     private static final List<String> TABLES =
-            List.of("login", "account_log", "account_object", "blob_chunk", "message_meta");
+            List.of(
+                    "login",
+                    "account_log",
+                    "account_object",
+                    "blob_chunk",
+                    "message_meta",
+                    "parcel");
     private static final Instant BEGUN = Instant.parse("2026-12-01T02:00:00Z");
     private static final String DATA = "nb-7-big-Data.db";
     private static final Progress SILENT =
@@ -194,7 +200,7 @@ class BackupFilesTest {
     void snapshotsMustBeInOrderAndInTime() throws Exception {
         snapshot("one", "account_log", BEGUN.plusSeconds(31));
         assertRefused("step 3 began before step 2", copy()::checkOrder);
-        snapshot("one", "message_meta", BEGUN.plus(Duration.ofMinutes(26)));
+        snapshot("one", "parcel", BEGUN.plus(Duration.ofMinutes(26)));
         assertRefused("26 minutes after the backup began", copy()::checkDuration);
     }
 
