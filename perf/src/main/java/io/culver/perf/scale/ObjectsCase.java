@@ -3,6 +3,7 @@ package io.culver.perf.scale;
 import io.culver.mailbox.operation.AdoptBuckets;
 import io.culver.mailbox.operation.MoveObjects;
 import io.culver.mailbox.operation.ReturnObjects;
+import io.culver.mailbox.operation.ShowObjects;
 import io.culver.model.LoginName;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Login;
@@ -24,10 +25,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -180,19 +179,15 @@ final class ObjectsCase {
         Figures before = load.measure("the usual load", trial.seconds(60, 5));
         load.mark("moving");
         Figures begin = load.day().figures();
-        var last = new AtomicReference<MoveObjects.Moved>();
         operations.follow(
                 new MoveObjects(List.of()),
-                it -> {
-                    last.set(it);
-                    trial.step("moving, " + (messages() - it.freed()) + " to go");
-                });
+                it -> trial.step("moving, " + (messages() - it.freed()) + " to go"));
         Figures during = load.day().figures().since(begin);
         load.mark("moved");
         Figures after = load.measure("the load afterwards", trial.seconds(60, 5));
         findings.atLeast(
                 "moved messages",
-                (double) Objects.requireNonNull(last.get()).freed(),
+                (double) operations.run(new ShowObjects(List.of())).mail().getLast().messages(),
                 (double) messages());
         findings.note(
                 "moved, messages/s",
