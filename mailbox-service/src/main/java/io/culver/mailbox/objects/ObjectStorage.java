@@ -16,6 +16,7 @@ import io.culver.mailbox.objects.read.ObjectReaders;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.search.LargeFiles;
 import io.culver.mailbox.store.Store;
+import io.culver.model.MailException;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
@@ -47,12 +48,21 @@ public final class ObjectStorage implements AutoCloseable {
 
     /** Fails with {@link UnusableStoreException} if the store has mail that only a bucket has. */
     public static void requireNoneNeeded(Store store, RandomGenerator random) {
-        // The mark is lost if an operator has repaired the file FORMAT.
-        Optional<Installation> recorded = new ParcelRecords(store.parcels(), random).installation();
-        if (store.parcels().needsBucket().isSet()
-                || recorded.filter(Installation::hasDeletedRows).isPresent()) {
+        if (store.parcels().needsBucket().isSet() || hasDeletedRows(store, random)) {
             throw new UnusableStoreException(
                     "old mail of this store is in a bucket: set culver.objects.endpoint and bucket; to do without one, run 'culver objects return' first");
+        }
+    }
+
+    /** The mark alone is lost if an operator repairs the file {@code FORMAT}. */
+    private static boolean hasDeletedRows(Store store, RandomGenerator random) {
+        try {
+            return new ParcelRecords(store.parcels(), random)
+                    .installation()
+                    .filter(Installation::hasDeletedRows)
+                    .isPresent();
+        } catch (MailException _) {
+            return false; // a damaged file must not keep the other mail from being served
         }
     }
 
