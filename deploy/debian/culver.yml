@@ -8,3 +8,7 @@ culver:
     # The service user must be able to read both: chown culver /etc/culver/key.pem; chmod 600 /etc/culver/key.pem
     certificate: /etc/culver/chain.pem
     key: /etc/culver/key.pem
+  pop3:
+    enabled: true
+    port: 110
+    tls-port: 995

@@ -28,6 +28,8 @@ spec:
             # 10,000 connections, at 50 a second.
             - name: CULVER_IMAP_DRAIN_SECONDS
               value: "200"
+            - name: CULVER_POP3_ENABLED
+              value: "true"
             - name: CULVER_SIEVE_ENABLED
               value: "true"
           ports:
@@ -35,6 +37,10 @@ spec:
               containerPort: 1143
             - name: imaps
               containerPort: 1993
+            - name: pop3
+              containerPort: 1110
+            - name: pop3s
+              containerPort: 1995
             - name: sieve
               containerPort: 4190
           # First, the load balancer stops sending clients. Then, they are disconnected within CULVER_IMAP_DRAIN_SECONDS.
@@ -73,6 +79,12 @@ spec:
     - name: imaps
       port: 993
       targetPort: imaps
+    - name: pop3
+      port: 110
+      targetPort: pop3
+    - name: pop3s
+      port: 995
+      targetPort: pop3s
     - name: sieve
       port: 4190
       targetPort: sieve
@@ -101,6 +113,8 @@ spec:
     - ports:
         - port: imap
         - port: imaps
+        - port: pop3
+        - port: pop3s
         - port: sieve
   egress:
     - to:

@@ -48,6 +48,21 @@ culver:
     # connections divided by the rate: 200 for 10,000.
     drain-seconds: 10
 
+  pop3:
+    # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,
+    # logins and limits.
+    enabled: false
+    # POP3 with STLS, and over TLS. 0 picks a free port.
+    port: 1110
+    tls-port: 1995
+    # The form of UIDLs: %u is the UID, %v the UIDVALIDITY, %08Xu eight hexadecimal digits. This is Dovecot's;
+    # that of Cyrus is "%v.%u". If it changes, programs load all mail again.
+    uidl-format: "%08Xu%08Xv"
+    # A keyword, such as $POP3Deleted, that DELE sets instead of deleting. POP3 shows no mail that has it.
+    hide-keyword: ""
+    # Whether mail that a program has loaded is marked as read when it quits.
+    mark-seen: false
+
   lmtp:
     # Whether a process with all roles takes mail from an MTA, such as Postfix. The role lmtp always does.
     enabled: false

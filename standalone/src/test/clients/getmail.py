@@ -2,14 +2,10 @@
 """getmail: downloads new mail to a Maildir, moves or deletes it on the server, and waits for more in IDLE."""
 
 from judge import LATE, MAILS, Maildir, Trial, same, same_except, true, wait_until
+from judge.getmail import destination
 
 ADDED = ["Return-Path", "X-getmail-retrieved-from-mailbox"]
 WRITTEN = [mail.rewritten() for mail in MAILS]
-
-
-# getmail refuses to write to a Maildir as root, which the tests may run as, so a command does it. getmail hangs if its
-# command ends before it waits for that, so the command ends when getmail sleeps.
-DELIVER = "cat >$0/tmp/$$ && mv $0/tmp/$$ $0/new/$$ && until grep -q '^State:.S' /proc/$PPID/status; do sleep 0.01; done"
 
 
 def configure(trial, folder, mailbox, options):
@@ -26,19 +22,8 @@ def configure(trial, folder, mailbox, options):
         ca_certs = {server.certificate}
         mailboxes = ("{mailbox}",)
         {options}
-
-        [destination]
-        type = MDA_external
-        path = /bin/sh
-        arguments = ("-c", "{DELIVER}", "{trial.scratch}/near")
-        allow_root_commands = true
-
-        [options]
-        delivered_to = false
-        received = false
-        read_all = false
-        verbose = 2
-        """,
+        """
+        + destination(Maildir(trial.scratch / "near")),
     )
 
 

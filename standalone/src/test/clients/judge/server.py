@@ -26,6 +26,9 @@ class Server:
     """A mailbox of others, in which both users may read, add and remove messages."""
     moves: bool = False
     """Whether somebody moves the account to another server when a trial prints that it waits for this."""
+    pop3_port: int = 0
+    """The port for POP3 with STLS; 0 if there is none for the trial."""
+    pop3_tls_port: int = 0
 
     @staticmethod
     def from_environment():
@@ -42,6 +45,8 @@ class Server:
                 env.get("IMAP_COLLEAGUE", ""),
                 env.get("IMAP_SHARED", ""),
                 bool(env.get("IMAP_MOVES", "")),
+                int(env.get("POP3_PORT", 0)),
+                int(env.get("POP3_TLS_PORT", 0)),
             )
         except KeyError as missing:
             raise SystemExit(f"{missing} is not set: start this script with ./run")
@@ -58,6 +63,8 @@ class Server:
             "IMAP_COLLEAGUE": self.colleague,
             "IMAP_SHARED": self.shared,
             "IMAP_MOVES": "yes" if self.moves else "",
+            "POP3_PORT": str(self.pop3_port),
+            "POP3_TLS_PORT": str(self.pop3_tls_port),
         }
 
     def provider(self):

@@ -42,18 +42,46 @@ function octets(header) {
     return btoa(read);
 }
 
+/** Adds a server, and trusts its certificate. */
+function addServer(type, host, port, user, certificate) {
+    MailServices.mailSession.addUserFeedbackListener({
+        onAlert: message => alerts.push(message),
+        onCertError: (_, uri) => alerts.push(`the certificate of ${uri.spec}`)
+    });
+    const known = Cc['@mozilla.org/security/x509certdb;1'].getService(Ci.nsIX509CertDB);
+    const trusted = Cc['@mozilla.org/security/certoverride;1'].getService(Ci.nsICertOverrideService);
+    const shown = known.constructX509FromBase64(certificate.replace(/-----.*-----|\s/g, ''));
+    trusted.rememberValidityOverride(host, port, {}, shown, true);
+    server = MailServices.accounts.createIncomingServer(user, host, type);
+    server.port = port;
+}
+
+function addAccount() {
+    const account = MailServices.accounts.createAccount();
+    account.addIdentity(MailServices.accounts.createIdentity()); // without it, INBOX is not loaded
+    account.incomingServer = server;
+}
+
 globalThis.session = {
+    signInByPop3({ host, pop3_port: port, user, password }, certificate) {
+        addServer('pop3', host, port, user, certificate);
+        server.socketType = Ci.nsMsgSocketType.alwaysSTARTTLS;
+        server.password = password;
+        addAccount();
+    },
+
+    /** Does what the button "Get Messages" does, with or without "Leave messages on server". */
+    getByPop3: deletes => new Promise((resolve, reject) => {
+        server.QueryInterface(Ci.nsIPop3IncomingServer).leaveMessagesOnServer = !deletes;
+        const OnStopRunningUrl = (_, status) => (status ? reject(new Error(`status ${status}`)) : resolve());
+        server.getNewMessages(folder('Inbox'), window.msgWindow, { OnStartRunningUrl() {}, OnStopRunningUrl });
+    }),
+
+    /** The messages of a local folder, in Base64. */
+    stored: path => [...folder(path).messages].map(octets),
+
     signIn({ host, tls_port: port, user, password }, certificate, condstore) {
-        MailServices.mailSession.addUserFeedbackListener({
-            onAlert: message => alerts.push(message),
-            onCertError: (_, uri) => alerts.push(`the certificate of ${uri.spec}`)
-        });
-        const known = Cc['@mozilla.org/security/x509certdb;1'].getService(Ci.nsIX509CertDB);
-        const trusted = Cc['@mozilla.org/security/certoverride;1'].getService(Ci.nsICertOverrideService);
-        const shown = known.constructX509FromBase64(certificate.replace(/-----.*-----|\s/g, ''));
-        trusted.rememberValidityOverride(host, port, {}, shown, true);
-        server = MailServices.accounts.createIncomingServer(user, host, 'imap');
-        server.port = port;
+        addServer('imap', host, port, user, certificate);
         server.socketType = Ci.nsMsgSocketType.SSL;
         if (password) {
             server.password = password;
@@ -61,9 +89,7 @@ globalThis.session = {
             server.authMethod = Ci.nsMsgAuthMethod.OAuth2;
         }
         server.setBoolValue('use_condstore', condstore);
-        const account = MailServices.accounts.createAccount();
-        account.addIdentity(MailServices.accounts.createIdentity()); // without it, INBOX is not loaded
-        account.incomingServer = server;
+        addAccount();
         server.performExpand(window.msgWindow);
     },
 

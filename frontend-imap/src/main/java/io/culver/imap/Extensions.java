@@ -4,6 +4,7 @@ import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.base.Imap4Rev1;
 import io.culver.imap.base.Imap4Rev2;
 import io.culver.imap.base.ManageSieveLogin;
+import io.culver.imap.base.Pop3Login;
 import io.culver.imap.base.fetch.FetchItems;
 import io.culver.imap.base.search.SearchKeys;
 import io.culver.imap.extension.acl.AclExtension;
@@ -47,6 +48,7 @@ import io.culver.imap.extension.sortmodseq.SortModSeqExtension;
 import io.culver.imap.extension.statussize.StatusSizeExtension;
 import io.culver.imap.extension.thread.ThreadExtension;
 import io.culver.imap.extension.threadrefs.ThreadRefsExtension;
+import io.culver.imap.extension.uidbatches.UidBatchesExtension;
 import io.culver.imap.extension.uidonly.UidonlyExtension;
 import io.culver.imap.extension.unauthenticate.UnauthenticateExtension;
 import io.culver.imap.extension.unselect.UnselectExtension;
@@ -55,6 +57,9 @@ import io.culver.imap.extension.within.WithinExtension;
 import io.culver.imap.extension.xlist.XlistExtension;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.managesieve.ManageSieve;
+import io.culver.imap.pop3.Maildrop;
+import io.culver.imap.pop3.Pop3;
+import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.Extension;
 import io.culver.imap.store.MailStore;
 import io.culver.model.sieve.ScriptLanguage;
@@ -121,12 +126,24 @@ final class Extensions {
                 new StatusSizeExtension(),
                 new ThreadExtension(),
                 new ThreadRefsExtension(),
+                new UidBatchesExtension(),
                 new UidonlyExtension(),
                 new UnauthenticateExtension(config.unauthenticate()),
                 new UnselectExtension(),
                 new Utf8Extension(),
                 new WithinExtension(clock),
                 new XlistExtension());
+    }
+
+    /** The protocol POP3, which logs users in as IMAP does. */
+    static List<Extension> forPop3(
+            Pop3Config pop3, Pop3Login login, ImapConfig config, MailStore store) {
+        return List.of(
+                new Pop3(),
+                login.opening(session -> Maildrop.open(session, pop3)),
+                new ExternalExtension(config.login()),
+                new OauthExtension(config.login()),
+                new ScramExtension(config.login(), store));
     }
 
     /** The protocol ManageSieve, which logs users in and out as IMAP does. */

@@ -3,10 +3,12 @@ package io.culver.imap;
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.admission.OwnThrottle;
 import io.culver.imap.base.ManageSieveLogin;
+import io.culver.imap.base.Pop3Login;
 import io.culver.imap.grpc.GrpcMailStore;
 import io.culver.imap.limits.LimitHits;
 import io.culver.imap.netty.Certificates;
 import io.culver.imap.netty.ImapServer;
+import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.Grammar;
 import io.culver.imap.session.CommandTimer;
 import io.culver.imap.session.SessionContext;
@@ -40,6 +42,7 @@ public final class ImapFrontend implements AutoCloseable {
     private final RuleStreams ruleStreams;
     private final ImapServer server;
     private final Function<ScriptLanguage, SessionContext> scriptSessions;
+    private final Function<Pop3Config, SessionContext> pop3Sessions;
     private final Optional<InetSocketAddress> address;
     private final Optional<InetSocketAddress> tlsAddress;
 
@@ -84,7 +87,14 @@ public final class ImapFrontend implements AutoCloseable {
         scriptSessions =
                 language ->
                         sessions.with(
-                                Grammar.of(Extensions.forScripts(language, login, config, store)));
+                                Grammar.of(Extensions.forScripts(language, login, config, store)),
+                                sessions.timer());
+        var pop3Login = new Pop3Login(config.login(), store, admission, hits, meters);
+        pop3Sessions =
+                pop3 ->
+                        sessions.with(
+                                Grammar.of(Extensions.forPop3(pop3, pop3Login, config, store)),
+                                sessions.timer().forPop3());
         server =
                 new ImapServer(
                         sessions,
@@ -123,7 +133,17 @@ public final class ImapFrontend implements AutoCloseable {
      * @throws UncheckedIOException if the server cannot listen there
      */
     public InetSocketAddress serveScripts(InetSocketAddress address, ScriptLanguage language) {
-        return server.listen(address, scriptSessions.apply(language));
+        return server.listen(address, false, scriptSessions.apply(language));
+    }
+
+    /**
+     * Also serves POP3; otherwise as {@link #serveScripts}. RFC 1939
+     *
+     * @param isImplicitTls whether connections begin with TLS, as on port 995
+     */
+    public InetSocketAddress servePop3(
+            InetSocketAddress address, boolean isImplicitTls, Pop3Config config) {
+        return server.listen(address, isImplicitTls, pop3Sessions.apply(config));
     }
 
     /** The address for IMAP with STARTTLS, if that is enabled. */

@@ -1,5 +1,7 @@
 package io.culver.mailbox;
 
+import io.culver.mailbox.grpc.MaildropsGrpcService;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
@@ -62,6 +64,7 @@ final class MailParts {
     private final Streaming streaming;
     private final NewMailNotices notices;
     private final DamagedContents damages;
+    private final AccountUidls uidls;
     private final Optional<ObjectCommands> objects;
     private final MessagesGrpcService.UseCases messages;
 
@@ -82,6 +85,7 @@ final class MailParts {
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         damages = new DamagedContents(node.meters());
+        uidls = new AccountUidls(store.uidls(), owners);
         messages = messages(textSearch);
         objects =
                 node.objects()
@@ -123,6 +127,7 @@ final class MailParts {
         return List.of(
                 new MailboxesGrpcService(owners, new AclIdentifiers(accountStore, threads), shared),
                 new FiltersGrpcService(owners, node.clock()),
+                new MaildropsGrpcService(owners, groups, uidls, streaming),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, threads));
     }
@@ -140,11 +145,11 @@ final class MailParts {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, dialogues, objects),
+                        new Services(accounts, revokedLogins, restoreMail, uidls, dialogues, objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,
-                        new MailSettings(accounts, owners, node.random()),
+                        new MailSettings(accounts, owners, uidls, node.random()),
                         new VerifyAccount(owners, store, damages),
                         restoreMail,
                         new AccountHistory(owners, groups),

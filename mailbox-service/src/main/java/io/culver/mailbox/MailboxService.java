@@ -200,6 +200,7 @@ public final class MailboxService implements AutoCloseable {
                             owners,
                             new AccountRemoval(
                                     node.store().retentions(),
+                                    node.store().uidls(),
                                     accounts.accounts().deletion(),
                                     owners,
                                     indexCopies),

@@ -30,7 +30,14 @@ public final class DemoPorts {
         if (List.of("-h", "--help", "-V", "--version").stream().anyMatch(options::containsKey)) {
             return;
         }
-        for (String option : List.of("--port", "--tls-port", "--lmtp-port", "--sieve-port")) {
+        for (String option :
+                List.of(
+                        "--port",
+                        "--tls-port",
+                        "--pop3-port",
+                        "--pop3-tls-port",
+                        "--lmtp-port",
+                        "--sieve-port")) {
             String address =
                     option.equals("--lmtp-port")
                             ? "127.0.0.1"

@@ -44,7 +44,7 @@ public final class Imap4Rev1 implements Extension {
     private void notAuthenticated(Grammar grammar) {
         grammar.capability("STARTTLS", Session::canStartTls)
                 .capability("LOGINDISABLED", each -> !each.isLoggedIn() && !acceptsLogin(each))
-                .command(new StartTls())
+                .command(new StartTls("STARTTLS"))
                 .command(new Login(config, logins))
                 .command(new Authenticate(grammar.mechanisms(), logins));
         config.add(new PlainMechanism(config), grammar);

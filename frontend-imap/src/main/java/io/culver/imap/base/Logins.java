@@ -24,6 +24,7 @@ import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -39,8 +40,22 @@ final class Logins {
     private final AdmissionControl admission;
     private final LimitHits hits;
     private final LoginLog log;
+    private final Consumer<Session> afterLogin;
 
     Logins(MailStore store, AdmissionControl admission, LimitHits hits, LoginLog log) {
+        this(store, admission, hits, log, _ -> {});
+    }
+
+    /**
+     * @param afterLogin runs before the OK; if it throws, it must have logged the user out
+     */
+    Logins(
+            MailStore store,
+            AdmissionControl admission,
+            LimitHits hits,
+            LoginLog log,
+            Consumer<Session> afterLogin) {
+        this.afterLogin = afterLogin;
         this.store = store;
         this.admission = admission;
         this.hits = hits;
@@ -164,6 +179,7 @@ final class Logins {
             }
             session.logIn(account, connection.get(), () -> log.loggedOut(session, user.toString()));
             end(Result.OK, "");
+            afterLogin.accept(session);
             return Reply.ok(CapabilityList.of(session), "Logged in");
         }
 
@@ -225,7 +241,9 @@ final class Logins {
             return no;
         }
         hits.count(ClientLimit.FAILED_LOGINS);
-        out.send(Status.bye("Too many failed logins"));
+        if (!session.grammar().dialect().isLineByLine()) {
+            out.send(Status.bye("Too many failed logins"));
+        }
         return new Reply.Finished(no.status(), Reply.Next.CLOSE);
     }
 }

@@ -36,7 +36,7 @@ public final class ManageSieveLogin implements Extension {
     @Override
     public void extend(Grammar grammar) {
         grammar.capability("STARTTLS", Session::canStartTls)
-                .command(new StartTls())
+                .command(new StartTls("STARTTLS"))
                 .command(
                         new WithStrings(
                                 grammar.mechanisms(),

@@ -11,12 +11,12 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.wire.ArgumentReader;
 
-/** STARTTLS. RFC 9051 §6.2.1 */
-final class StartTls implements Command.NotAuthenticated<NoArguments> {
+/** STARTTLS, which POP3 calls STLS. RFC 9051 §6.2.1, RFC 2595 §4 */
+record StartTls(String name) implements Command.NotAuthenticated<NoArguments> {
 
     @Override
     public Signature signature() {
-        return Signature.of("STARTTLS", CHANGES_TRANSPORT);
+        return Signature.of(name, CHANGES_TRANSPORT);
     }
 
     @Override
@@ -28,6 +28,6 @@ final class StartTls implements Command.NotAuthenticated<NoArguments> {
     public Reply run(NoArguments request, State.NotAuthenticated state, Responder out) {
         return state.session().canStartTls()
                 ? new Reply.Finished(Status.ok("Begin TLS negotiation now"), Reply.Next.START_TLS)
-                : Reply.bad("STARTTLS is not available");
+                : Reply.bad(name + " is not available");
     }
 }

@@ -29,6 +29,9 @@ final class ResponseLines implements OctetSink {
     /** The items whose strings are dates of the store, not parts of a message. */
     private static final Pattern BEFORE_DATE = Pattern.compile("[ (](INTERNALDATE|SAVEDATE) \\z");
 
+    /** CR LF . CR LF */
+    private static final long END_OF_MESSAGE = 0x0D_0A_2E_0D_0AL;
+
     private final OctetSink client;
     private final DialogueLog log;
     private final SessionDialogue dialogue;
@@ -42,6 +45,9 @@ final class ResponseLines implements OctetSink {
 
     private long literalLeft;
 
+    /** The last five octets of a message of POP3. */
+    private long lastOctets;
+
     ResponseLines(OctetSink client, DialogueLog log, SessionDialogue dialogue) {
         this.client = client;
         this.log = log;
@@ -52,7 +58,14 @@ final class ResponseLines implements OctetSink {
     public void write(byte[] octets) {
         int at = 0;
         while (at < octets.length && log.isOn()) {
-            at = literal == null ? readLine(octets, at) : readLiteral(literal, octets, at);
+            if (literal == null) {
+                at = readLine(octets, at);
+            } else {
+                at =
+                        dialogue.hasLiterals()
+                                ? readLiteral(literal, octets, at)
+                                : readMessage(literal, octets, at);
+            }
         }
         client.write(octets);
     }
@@ -73,6 +86,20 @@ final class ResponseLines implements OctetSink {
             literal = null;
         }
         return from + count;
+    }
+
+    private int readMessage(LoggedText text, byte[] octets, int from) {
+        int at = from;
+        while (at < octets.length && lastOctets != END_OF_MESSAGE) {
+            lastOctets = (lastOctets << Byte.SIZE | (octets[at++] & 0xFF)) & 0xFF_FF_FF_FF_FFL;
+        }
+        text.add(octets, from, at);
+        if (lastOctets == END_OF_MESSAGE) {
+            text.end();
+            literal = null;
+            sensitivity = null;
+        }
+        return at;
     }
 
     private int readLine(byte[] octets, int from) {
@@ -102,7 +129,10 @@ final class ResponseLines implements OctetSink {
             log.line(Side.SERVER, isCut ? shown + "<cut>" : shown);
         }
         Matcher announced = LITERAL.matcher(line);
-        if (announced.find()) {
+        if (dialogue.beginsMessage(head)) {
+            lastOctets = END_OF_MESSAGE & 0xFF_FF;
+            literal = new LoggedText(log, Side.SERVER, dialogue.shows(Sensitivity.TEXT));
+        } else if (dialogue.hasLiterals() && announced.find()) {
             literalLeft = Long.parseLong(announced.group(1));
             literal = new LoggedText(log, Side.SERVER, dialogue.shows(strings));
         }

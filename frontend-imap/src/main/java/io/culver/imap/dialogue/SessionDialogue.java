@@ -77,7 +77,7 @@ public final class SessionDialogue {
         String shown = line.substring(0, in.offset());
         boolean hasMore = !rest.isEmpty();
         Matcher mechanism = MECHANISM.matcher(rest);
-        if (command.equals("AUTHENTICATE") && mechanism.matches()) {
+        if (command.startsWith("AUTH") && mechanism.matches()) {
             Optional<Mechanism> known = session.grammar().mechanisms().find(mechanism.group(1));
             if (known.isPresent()) {
                 shown += " " + known.get().name();
@@ -132,6 +132,15 @@ public final class SessionDialogue {
     /** The sensitivity of the strings in the response that begins with this line. */
     Sensitivity sensitivity(String response) {
         return session.grammar().dialect().sensitivity(response, command);
+    }
+
+    /** Whether a message follows this line, up to a line with one dot. */
+    boolean beginsMessage(String response) {
+        return session.grammar().dialect().beginsMessage(response, command);
+    }
+
+    boolean hasLiterals() {
+        return !session.grammar().dialect().isLineByLine();
     }
 
     /** Whether this response is the first after a line that was no command. */

@@ -28,6 +28,7 @@ import io.culver.model.ThreadAlgorithm;
 import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.model.Uidls;
 import io.culver.proto.AclCodec;
 import io.culver.proto.ColumnCodec;
 import io.culver.proto.DeltaCodec;
@@ -41,6 +42,7 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.ResultCodec;
 import io.culver.proto.RowCodec;
 import io.culver.proto.UidSetCodec;
+import io.culver.proto.UidlsCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AppendRequest;
@@ -51,14 +53,17 @@ import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.FetchResponse;
+import io.culver.proto.mailbox.v1.MaildropsGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingStub;
 import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
 import io.culver.proto.mailbox.v1.MoveRequest;
 import io.culver.proto.mailbox.v1.OpenResponse;
+import io.culver.proto.mailbox.v1.RemoveRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
 import io.culver.proto.mailbox.v1.SinceResponse;
 import io.culver.proto.mailbox.v1.StoreRequest;
+import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.culver.proto.mailbox.v1.VanishedRequest;
 import io.grpc.Channel;
 import java.util.ArrayList;
@@ -334,6 +339,39 @@ final class GrpcMailbox implements OpenMailbox {
                         expunged -> !expunged.expunged().isEmpty());
         advance(result.modSeq());
         return result;
+    }
+
+    @Override
+    public void remove(UidSet uids) {
+        var request =
+                RemoveRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.value())
+                        .setUidValidity(NumberCodec.encode(snapshot.status().uidValidity()))
+                        .setUids(UidSetCodec.encode(uids));
+        var _ =
+                calls.change(
+                        request,
+                        it ->
+                                AccountCalls.atUpgradedNode(() ->
+                                        Calls.within(
+                                                        CallLimits.CALL,
+                                                        MaildropsGrpc.newBlockingStub(channel))
+                                                .remove(it.build())));
+    }
+
+    @Override
+    public Uidls uidls() {
+        var request = UidlsRequest.newBuilder().setAccountId(accountId).build();
+        List<Uidls> parts = new ArrayList<>();
+        calls.stream(
+                () -> {
+                    parts.clear();
+                    return Calls.within(CallLimits.STREAM, MaildropsGrpc.newBlockingV2Stub(channel))
+                            .uidls(request);
+                },
+                response -> parts.add(UidlsCodec.decode(response.getUidls())));
+        return Uidls.of(parts);
     }
 
     /** Empty if the target is in the account of this mailbox. */

@@ -324,6 +324,23 @@ public final class FrontendLimits {
     /** The shortest time between two notifications under NOTIFY, to coalesce changes. */
     public static final Duration NOTIFY_INTERVAL = Duration.ofMillis(50);
 
+    /** Messages that a session of POP3 shows, the newest ones: each takes 16 octets. */
+    public static final int MAILDROP = 250_000;
+
+    /**
+     * Octets that a session of POP3 reads ahead of a client that loads one message after another.
+     */
+    public static final int READ_AHEAD = 512 * 1024;
+
+    /**
+     * Commands of POP3 for each message that do not count against the user's rate: LIST, UIDL, TOP,
+     * RETR and DELE. IMAP needs one command for all messages.
+     */
+    public static final int COMMANDS_PER_MESSAGE = 5;
+
+    /** The smallest batch of UIDBATCHES. RFC 10022 §3.1.3 */
+    public static final int UID_BATCH_MIN = 500;
+
     /** Patterns in one LIST. RFC 9051 §6.3.9.3 */
     public static final int LIST_PATTERNS = 100;
 

@@ -196,7 +196,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
         int from = in.readerIndex() + line.scanned;
         int end = in.indexOf(from, in.writerIndex(), (byte) '\n');
         int length = (end < 0 ? in.writerIndex() : end) - in.readerIndex();
-        if (limits.isBeforeLogin()) { // after login, commands check their depth themselves
+        // After login, commands check their depth themselves.
+        if (limits.isBeforeLogin() && !grammar.dialect().isLineByLine()) {
             command.nesting().read(in, from, in.readerIndex() + length);
         }
         line.scanned = length;
@@ -275,7 +276,8 @@ final class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private void takeLine(ChannelHandlerContext context, FrameOctets octets, List<Object> out) {
-        Optional<LiteralHeader> header = LiteralHeader.atEndOf(octets);
+        Optional<LiteralHeader> header =
+                grammar.dialect().isLineByLine() ? Optional.empty() : LiteralHeader.atEndOf(octets);
         FrameOctets text = header.map(each -> octets.first(each.start())).orElse(octets);
         command.addLine(text, grammar);
         if (text.contains('\0') || text.contains('\r')) {

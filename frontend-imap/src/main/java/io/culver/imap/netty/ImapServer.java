@@ -117,12 +117,10 @@ public final class ImapServer implements AutoCloseable {
         return listen(address, isImplicitTls, context);
     }
 
-    /**
-     * Listens for clients of another protocol, with the same limits on connections. Begins without
-     * TLS; otherwise as {@link #listen(InetSocketAddress, boolean)}.
-     */
-    public InetSocketAddress listen(InetSocketAddress address, SessionContext sessions) {
-        return listen(address, false, context.with(sessions));
+    /** The same for clients of another protocol, with the same limits on connections. */
+    public InetSocketAddress listen(
+            InetSocketAddress address, boolean isImplicitTls, SessionContext sessions) {
+        return listen(address, isImplicitTls, context.with(sessions));
     }
 
     private InetSocketAddress listen(

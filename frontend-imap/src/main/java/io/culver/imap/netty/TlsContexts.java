@@ -35,7 +35,9 @@ record TlsContexts(SslProvider provider, List<X509Certificate> clientAuthorities
                     Protocol.ALPN,
                     SelectorFailureBehavior.NO_ADVERTISE,
                     SelectedListenerFailureBehavior.ACCEPT,
-                    "imap");
+                    "imap",
+                    "pop3",
+                    "managesieve");
 
     TlsContexts {
         clientAuthorities = List.copyOf(clientAuthorities);

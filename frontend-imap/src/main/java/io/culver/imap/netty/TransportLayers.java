@@ -7,6 +7,7 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import java.nio.channels.ClosedChannelException;
+import java.util.Locale;
 import java.util.Optional;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,8 @@ final class TransportLayers {
     }
 
     private ClientHelloGuard newClientHelloGuard() {
-        return new ClientHelloGuard("imap", server.certificates().orElseThrow(), server.timeouts());
+        String alpn = server.sessions().grammar().dialect().protocol().toLowerCase(Locale.ROOT);
+        return new ClientHelloGuard(alpn, server.certificates().orElseThrow(), server.timeouts());
     }
 
     /** Records the result of a handshake, or of the end of TLS; returns whether TLS has begun. */

@@ -74,6 +74,19 @@ public interface Dialect {
         out.atom("+").space().text(text).crlf();
     }
 
+    /**
+     * Whether each line is a command that gets one response: there are no literals and no lists,
+     * and no BYE beside another response.
+     */
+    default boolean isLineByLine() {
+        return false;
+    }
+
+    /** Whether a message follows this first line of a response, up to a line with one dot. */
+    default boolean beginsMessage(String response, String command) {
+        return false;
+    }
+
     /** Whether quoted strings may be UTF-8 without the client enabling it. */
     default boolean isUtf8() {
         return false;

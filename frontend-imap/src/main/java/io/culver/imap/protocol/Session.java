@@ -6,9 +6,11 @@ import io.culver.model.Progress;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one IMAP session: login, selected mailbox, enabled features, TLS and compression.
@@ -37,6 +39,8 @@ public final class Session {
         private Runnable onLogout = () -> {};
         private NotificationPolicy notifications = NotificationPolicy.WITH_COMMANDS;
         private State state;
+        private @Nullable Object attachment;
+        private boolean isCommandFree;
 
         private LoginState(Session session) {
             this.state = new State.NotAuthenticated(session);
@@ -142,7 +146,24 @@ public final class Session {
 
     /** Counts a command; returns how long the next command must wait. */
     public Duration countCommand() {
-        return login.connection.countCommand();
+        boolean isFree = login.isCommandFree;
+        login.isCommandFree = false;
+        return isFree ? Duration.ZERO : login.connection.countCommand();
+    }
+
+    /** The current command does not count against the user's rate. */
+    public void exemptCommand() {
+        login.isCommandFree = true;
+    }
+
+    /** Keeps the state of another protocol than IMAP, until the session is reset. */
+    public void attach(@Nullable Object state) {
+        login.attachment = state;
+    }
+
+    /** What was attached last, if it is of this type. */
+    public <T> Optional<T> attached(Class<T> type) {
+        return Optional.ofNullable(login.attachment).filter(type::isInstance).map(type::cast);
     }
 
     /** Counts octets sent to the user, as {@link UserConnection#countSent}. */

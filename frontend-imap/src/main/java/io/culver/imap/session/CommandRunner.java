@@ -83,14 +83,14 @@ final class CommandRunner {
             continued = Optional.empty();
             String line = session.grammar().dialect().continuation(frame);
             resume(waiting.command(), () -> waiting.continuation().resume(line, out), out);
-        } else if (frame.isEmpty()) {
+        } else if (frame.isEmpty() && !session.grammar().dialect().isLineByLine()) {
             dialogue.otherLine(frame);
             count(Status.bad("Empty line"), out); // no response: some clients begin with one
             return;
         } else if (!hasReceivedCommand
-                && OtherProtocols.matches(frame.lines().getFirst().toString())) {
+                && OtherProtocols.matches(frame.lines().getFirst().toString(), session.grammar())) {
             dialogue.otherLine(frame);
-            ending.disconnect(Status.bye("This is an IMAP server"), out);
+            ending.disconnect(OtherProtocols.refusal(session.grammar()), out);
         } else {
             execute(frame, out);
         }

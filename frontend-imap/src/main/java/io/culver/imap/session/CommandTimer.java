@@ -20,8 +20,21 @@ public final class CommandTimer {
 
     private final MeterRegistry meters;
     private final Tracer tracer;
+    private final String protocol;
+    private final String metric;
 
     public CommandTimer(MeterRegistry meters, Tracer tracer) {
+        this(meters, tracer, "IMAP", "imap_command_seconds");
+    }
+
+    /** For POP3, whose commands LIST and NOOP must not be taken for those of IMAP. */
+    public CommandTimer forPop3() {
+        return new CommandTimer(meters, tracer, "POP3", "pop3_command_seconds");
+    }
+
+    private CommandTimer(MeterRegistry meters, Tracer tracer, String protocol, String metric) {
+        this.protocol = protocol;
+        this.metric = metric;
         this.meters = meters;
         this.tracer = tracer;
     }
@@ -34,7 +47,7 @@ public final class CommandTimer {
     Reply time(Signature signature, String operation, Supplier<Reply> run) {
         Timer.Sample sample = Timer.start(meters);
         Span span =
-                tracer.spanBuilder("IMAP " + signature.name())
+                tracer.spanBuilder(protocol + " " + signature.name())
                         .setNoParent()
                         .setSpanKind(SpanKind.SERVER)
                         .setAttribute(LogFacts.OPERATION, operation)
@@ -45,7 +58,7 @@ public final class CommandTimer {
             span.setAttribute("result", result);
             sample.stop(
                     meters.timer(
-                            "imap_command_seconds",
+                            metric,
                             "command",
                             signature.name().toLowerCase(Locale.ROOT),
                             "result",

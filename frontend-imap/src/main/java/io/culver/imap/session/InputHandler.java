@@ -133,7 +133,10 @@ public final class InputHandler {
             ending.disconnect(Status.bye("Login timed out"), out);
         } else if (!changes.isListening(commands.activity())) {
             hits.count(ClientLimit.IDLE_TIME);
-            ending.disconnect(Status.bye("Disconnected for inactivity"), out);
+            if (!session.grammar().dialect().isLineByLine()) { // RFC 1939 §3
+                out.send(Status.bye("Disconnected for inactivity"));
+            }
+            ending.end();
         } else {
             sendHeartbeat(out);
         }

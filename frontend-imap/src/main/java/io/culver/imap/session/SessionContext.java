@@ -20,8 +20,8 @@ public record SessionContext(
         boolean allowsUnencryptedLogin) {
 
     /** The same front end with another protocol. */
-    public SessionContext with(Grammar other) {
+    public SessionContext with(Grammar other, CommandTimer itsTimer) {
         return new SessionContext(
-                other, timer, hits, dialogues, offersStartTls, allowsUnencryptedLogin);
+                other, itsTimer, hits, dialogues, offersStartTls, allowsUnencryptedLogin);
     }
 }

@@ -23,6 +23,7 @@ import io.culver.model.ThreadAlgorithm;
 import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.model.Uidls;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -122,6 +123,15 @@ public interface OpenMailbox {
 
     /** Removes those of the messages that have \Deleted. */
     ExpungeResult expunge(UidSet uids);
+
+    /**
+     * Removes messages in one change, whatever flags they have. Only in the user's own account.
+     * Fails with CANNOT if the mailbox has got a new UIDVALIDITY.
+     */
+    void remove(UidSet uids);
+
+    /** What keeps the unique ids of POP3 from changing. Only in the user's own account. */
+    Uidls uidls();
 
     /** Copies all of the messages or none. Fails with NO_SUCH_TARGET, LIMIT or OVER_QUOTA. */
     CopyResult copy(UidSet uids, MailboxName target);

@@ -182,6 +182,16 @@ public final class ArgumentReader extends CommandCursor {
                 .orElseThrow(() -> new ImapSyntaxException(start, "text in the named charset"));
     }
 
+    /** All of the line after one space, with further spaces; decoded as {@link #anyText}. */
+    public String restOfLine() {
+        int start = offset();
+        String octets = as(Sensitivity.TEXT, () -> take(c -> c >= 0, "argument"));
+        if (octets.length() < 2 || octets.charAt(0) != ' ') {
+            throw new ImapSyntaxException(start, "argument");
+        }
+        return Characters.decodeUtf8(octets).orElse(octets).substring(1);
+    }
+
     /** {@code value = nstring / literal8}; empty for NIL. RFC 5464 §5 */
     public Optional<RawText> value() {
         return acceptKeyword("NIL")

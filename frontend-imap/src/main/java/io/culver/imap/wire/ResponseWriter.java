@@ -212,9 +212,17 @@ public final class ResponseWriter implements Terminals {
             write(octets);
             return this;
         }
-        reserve(octets.length);
-        System.arraycopy(octets, 0, buffer, used, octets.length);
-        used += octets.length;
+        return octets(octets, 0, octets.length);
+    }
+
+    /** The octets from {@code first} to before {@code end}, which are copied. */
+    public ResponseWriter octets(byte[] octets, int first, int end) {
+        for (int at = first; at < end; at += PIECE) {
+            int count = Math.min(PIECE, end - at);
+            reserve(count);
+            System.arraycopy(octets, at, buffer, used, count);
+            used += count;
+        }
         return this;
     }
 

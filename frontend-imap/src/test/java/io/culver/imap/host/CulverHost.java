@@ -9,6 +9,7 @@ import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.netty.TlsFiles;
+import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.MetricsInterceptor;
@@ -430,6 +431,12 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
 
     public InetSocketAddress address() {
         return frontend.address().orElseThrow();
+    }
+
+    /** Also serves POP3, at the address that it returns. */
+    public InetSocketAddress servePop3(boolean isImplicitTls, Pop3Config config) {
+        return frontend.servePop3(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), isImplicitTls, config);
     }
 
     /** Also serves ManageSieve, at the address that it returns. */

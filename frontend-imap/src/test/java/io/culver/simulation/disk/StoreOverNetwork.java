@@ -29,6 +29,7 @@ public final class StoreOverNetwork {
                 disk.store().indexManifests(),
                 disk.store().parcels(),
                 disk.store().retentions(),
+                disk.store().uidls(),
                 disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),

@@ -141,7 +141,18 @@ final class MessageDecisions {
             rows.and(it.rows());
             deleted.addAll(it.segment().uids(rows));
         }
-        UidSet uids = deleted.build();
+        return expunged(mailbox, deleted.build());
+    }
+
+    Decision remove(Request.RemoveMessages request) {
+        MailboxState mailbox = state.requireMailbox(request.mailbox());
+        if (!mailbox.uidValidity().equals(request.validity())) {
+            throw new MailException(MailError.CANNOT, "The mailbox was reset");
+        }
+        return expunged(mailbox, Messages.uidsOf(mailbox.messages().select(request.uids())));
+    }
+
+    private Decision expunged(MailboxState mailbox, UidSet uids) {
         return uids.isEmpty()
                 ? new Decision.Nothing(new Answer.Expunged(new ExpungeResult(state.seq(), uids)))
                 : new Decision.Write(new Change.MessagesExpunged(mailbox.id(), uids));

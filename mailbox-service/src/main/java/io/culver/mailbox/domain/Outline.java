@@ -52,6 +52,7 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.StoreFlags _,
                     Request.RestoreSeen _,
                     Request.Expunge _,
+                    Request.RemoveMessages _,
                     Request.CopyMessages _,
                     Request.MoveMessages _,
                     Request.RenewUidValidity _,

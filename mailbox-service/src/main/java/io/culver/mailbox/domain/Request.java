@@ -14,6 +14,7 @@ import io.culver.model.RightsChange;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.model.UidValidity;
 import io.culver.model.sieve.SeenIds;
 import java.time.Instant;
 import java.util.List;
@@ -108,6 +109,13 @@ public sealed interface Request {
 
     /** Expunges those of the messages that have \Deleted. Can fail with {@code NO_SUCH_MAILBOX}. */
     record Expunge(MailboxId mailbox, UidSet uids) implements Request {}
+
+    /**
+     * Expunges messages whatever flags they have. Can fail with {@code NO_SUCH_MAILBOX}; {@code
+     * CANNOT} if the mailbox has another UIDVALIDITY, as the UIDs may then be of other messages.
+     */
+    record RemoveMessages(MailboxId mailbox, UidValidity validity, UidSet uids)
+            implements Request {}
 
     /**
      * Copies the existing ones of these messages, all or none. Can fail with {@code

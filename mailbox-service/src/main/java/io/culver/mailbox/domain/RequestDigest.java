@@ -43,6 +43,7 @@ public record RequestDigest(int value) {
             case Request.RestoreSeen it ->
                     text.add("seen").add(it.mailbox()).add(it.uids()).add(it.isSeen() ? "+" : "-");
             case Request.Expunge it -> text.add("expunge").add(it.mailbox()).add(it.uids());
+            case Request.RemoveMessages it -> text.add("remove").add(it.mailbox()).add(it.uids());
             case Request.CopyMessages it ->
                     text.add("copy").add(it.mailbox()).add(it.uids()).add(it.target());
             case Request.MoveMessages it ->

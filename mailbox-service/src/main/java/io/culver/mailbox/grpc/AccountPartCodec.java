@@ -9,6 +9,7 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.move.AccountPart;
 import io.culver.mailbox.store.RetentionSetting;
+import io.culver.mailbox.store.UidlPages;
 import io.culver.model.EntryHash;
 import io.culver.model.ModSeq;
 import io.culver.proto.IdCodec;
@@ -22,6 +23,7 @@ import io.culver.proto.mailbox.v1.MovedRetention;
 import io.culver.proto.mailbox.v1.StoredContent;
 import io.culver.proto.mailbox.v1.StoredEntries;
 import io.culver.proto.mailbox.v1.StoredObject;
+import io.culver.proto.mailbox.v1.StoredUidls;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -63,6 +65,10 @@ final class AccountPartCodec {
                                             it.entries().stream()
                                                     .map(OctetsCodec::encode)
                                                     .toList()));
+            case AccountPart.UidlPage(var page) ->
+                    message.getUidlsBuilder()
+                            .setPage(page.number())
+                            .setOctets(OctetsCodec.encode(page.value()));
             case AccountPart.End it -> message.setEnd(encode(it));
         }
     }
@@ -119,6 +125,12 @@ final class AccountPartCodec {
                             message.getEntries().getEntriesList().stream()
                                     .map(OctetsCodec::decode)
                                     .toList()));
+        }
+        if (message.hasUidls()) {
+            StoredUidls it = message.getUidls();
+            out.accept(
+                    new AccountPart.UidlPage(
+                            new UidlPages.Page(it.getPage(), OctetsCodec.decode(it.getOctets()))));
         }
         if (message.hasEnd()) {
             out.accept(decode(message.getEnd()));

@@ -71,7 +71,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                             Job.Kind.BACKGROUND;
                     default ->
                             switch (method.substring(0, method.indexOf('/'))) {
-                                case "Mailboxes", "Messages" -> Job.Kind.COMMAND;
+                                case "Mailboxes", "Maildrops", "Messages" -> Job.Kind.COMMAND;
                                 case "Indexes" -> Job.Kind.BACKGROUND;
                                 default -> null;
                             };

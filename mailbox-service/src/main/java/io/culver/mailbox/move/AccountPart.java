@@ -6,6 +6,7 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.store.RetentionSetting;
+import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
@@ -48,6 +49,9 @@ public sealed interface AccountPart {
             entries = List.copyOf(entries);
         }
     }
+
+    /** A page of what keeps the unique ids of POP3 from changing. */
+    record UidlPage(UidlPages.Page page) implements AccountPart {}
 
     /**
      * The last part.

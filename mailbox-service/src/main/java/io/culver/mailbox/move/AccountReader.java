@@ -153,6 +153,7 @@ public final class AccountReader {
                 if (failure.isPresent()) {
                     throw failure.get();
                 }
+                store.uidls().forEach(account, it -> out.accept(new AccountPart.UidlPage(it)));
                 out.accept(end(entry, head));
                 return;
             }

@@ -97,6 +97,7 @@ public final class AccountWriter {
                 writes.begin(() -> store.snapshots().put(id, it.id(), it.octets()));
             }
             case AccountPart.Entries it -> write(it);
+            case AccountPart.UidlPage it -> store.uidls().put(account(), it.page());
             case AccountPart.End it -> end(it);
         }
     }
@@ -173,6 +174,7 @@ public final class AccountWriter {
         owners.remove(id, () -> {});
         accounts.credentials().deleteAll(id);
         accounts.logins().delete(id);
+        store.uidls().deleteAll(id);
         store.retentions().delete(id);
         accounts.directory().forgetDeletion(id);
     }

@@ -14,6 +14,7 @@ public final class Operations {
                     new OperationType(DisableAccount.class),
                     new OperationType(EnableAccount.class),
                     new OperationType(EndSessions.class),
+                    new OperationType(KeepUidls.class),
                     new OperationType(ListDialogues.class),
                     new OperationType(ListGroups.class),
                     new OperationType(MoveObjects.class),

@@ -5,9 +5,9 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
-import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.move.AccountPart;
 import io.culver.mailbox.move.AccountReader;
 import io.culver.mailbox.owner.AccountOwners;
@@ -230,7 +230,7 @@ public final class RestoredStore {
             new VerifyAccount(owners, store, new DamagedContents(meters))
                     .verify(account, true, new Differences(damage));
             var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
-            var _ = owners.owner(account).execute(op, new Request.RenewUidValidity());
+            new AccountUidls(store.uidls(), owners).renewUidValidity(account, op);
             new AccountReader(owners, store, accounts)
                     .readToTheEnd(entry, ModSeq.ZERO, Set.of(), out);
         }

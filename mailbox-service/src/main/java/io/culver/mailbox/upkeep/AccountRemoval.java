@@ -5,6 +5,7 @@ import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.store.RetentionSettings;
+import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -18,16 +19,19 @@ public final class AccountRemoval {
     private static final Logger log = LoggerFactory.getLogger(AccountRemoval.class);
 
     private final RetentionSettings retentions;
+    private final UidlPages uidls;
     private final AccountDeletion accounts;
     private final AccountOwners owners;
     private final IndexCopies copies;
 
     public AccountRemoval(
             RetentionSettings retentions,
+            UidlPages uidls,
             AccountDeletion accounts,
             AccountOwners owners,
             IndexCopies copies) {
         this.retentions = retentions;
+        this.uidls = uidls;
         this.accounts = accounts;
         this.owners = owners;
         this.copies = copies;
@@ -49,6 +53,7 @@ public final class AccountRemoval {
         copies.drop(account, Optional.empty());
         if (copies.find(account).version().isEmpty()) {
             owners.remove(account, pause);
+            uidls.deleteAll(account);
             retentions.delete(account);
             accounts.forget(account);
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");

@@ -2,6 +2,7 @@ package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -24,11 +25,14 @@ public final class MailSettings {
 
     private final Accounts accounts;
     private final AccountOwners owners;
+    private final AccountUidls uidls;
     private final RandomGenerator random;
 
-    public MailSettings(Accounts accounts, AccountOwners owners, RandomGenerator random) {
+    public MailSettings(
+            Accounts accounts, AccountOwners owners, AccountUidls uidls, RandomGenerator random) {
         this.accounts = accounts;
         this.owners = owners;
+        this.uidls = uidls;
         this.random = random;
     }
 
@@ -42,7 +46,7 @@ public final class MailSettings {
      * NO_SUCH_ACCOUNT}.
      */
     public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
-        execute(login, new Request.SetQuota(settings));
+        var _ = owners.owner(accounts.find(login)).execute(newOp(), new Request.SetQuota(settings));
     }
 
     /**
@@ -68,11 +72,10 @@ public final class MailSettings {
      * NO_SUCH_ACCOUNT}.
      */
     public void renewUidValidity(LoginName login) {
-        execute(login, new Request.RenewUidValidity());
+        uidls.renewUidValidity(accounts.find(login), newOp());
     }
 
-    private void execute(LoginName login, Request request) {
-        var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
-        var _ = owners.owner(accounts.find(login)).execute(op, request);
+    private OpId newOp() {
+        return new OpId(new UUID(random.nextLong(), random.nextLong()));
     }
 }

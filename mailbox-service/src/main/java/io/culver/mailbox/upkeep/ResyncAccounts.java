@@ -2,7 +2,7 @@ package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.AccountLog;
@@ -27,12 +27,14 @@ public final class ResyncAccounts {
 
     private final AccountLog logs;
     private final AccountOwners owners;
+    private final AccountUidls uidls;
     private final RandomGenerator random;
     private Instant lastKept = Instant.EPOCH;
     private long accounts;
 
-    private ResyncAccounts(AccountLog logs, AccountOwners owners, RandomGenerator random) {
-        this.logs = logs;
+    private ResyncAccounts(Store store, AccountOwners owners, RandomGenerator random) {
+        this.logs = store.accountLog();
+        this.uidls = new AccountUidls(store.uidls(), owners);
         this.owners = owners;
         this.random = random;
     }
@@ -45,7 +47,7 @@ public final class ResyncAccounts {
     public static void afterLoss(
             Store store, AccountDirectory directory, AccountOwners owners, RandomGenerator random) {
         if (store.lostChanges().exist()) {
-            var resync = new ResyncAccounts(store.accountLog(), owners, random);
+            var resync = new ResyncAccounts(store, owners, random);
             try {
                 directory.forEach(resync::renew);
             } catch (MailException e) {
@@ -71,7 +73,7 @@ public final class ResyncAccounts {
                     .filter(lastKept::isBefore)
                     .ifPresent(it -> lastKept = it);
             var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
-            var _ = owner.execute(op, new Request.RenewUidValidity());
+            uidls.renewUidValidity(entry.account(), op);
             accounts++;
         } catch (MailException e) {
             if (isOpen(entry) && e.error() != MailError.CORRUPTION) {

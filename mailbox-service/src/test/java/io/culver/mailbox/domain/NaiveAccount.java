@@ -93,9 +93,10 @@ final class NaiveAccount {
             case Request.Unsubscribe it -> subscriptions.remove(it.name().value());
             case Request.AppendMessages it -> append(it, seq);
             case Request.ReplaceMessage it -> replace(it, seq);
+            case Request.RemoveMessages it -> expunge(it.mailbox(), it.uids(), true, seq);
             case Request.StoreFlags it -> store(it, seq);
             case Request.RestoreSeen _ -> false; // only with other users
-            case Request.Expunge it -> expunge(it, seq);
+            case Request.Expunge it -> expunge(it.mailbox(), it.uids(), false, seq);
             case Request.CopyMessages it ->
                     transfer(it.mailbox(), it.uids(), it.target(), seq, false);
             case Request.MoveMessages it ->
@@ -287,11 +288,11 @@ final class NaiveAccount {
                 || past.flags().stream().anyMatch(change.flags()::contains);
     }
 
-    private boolean expunge(Request.Expunge request, long seq) {
-        Mailbox mailbox = byId(request.mailbox());
+    private boolean expunge(MailboxId id, UidSet uids, boolean withAnyFlags, long seq) {
+        Mailbox mailbox = byId(id);
         boolean changed = false;
-        for (long uid : chosen(mailbox, request.uids())) {
-            if (mailbox.message(uid).flags().contains(Flag.DELETED)) {
+        for (long uid : chosen(mailbox, uids)) {
+            if (withAnyFlags || mailbox.message(uid).flags().contains(Flag.DELETED)) {
                 mailbox.messages.remove(uid);
                 mailbox.highestModSeq = seq;
                 changed = true;

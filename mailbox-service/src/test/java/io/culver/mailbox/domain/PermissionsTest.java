@@ -24,6 +24,7 @@ import io.culver.model.RightsChange;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.model.UidValidity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,6 +152,7 @@ class PermissionsTest {
                         new Request.SetMetadata(Optional.empty(), Map.of()),
                         annotate("/private/comment"),
                         new Request.SetQuota(Map.of()),
+                        new Request.RemoveMessages(story.id("a"), new UidValidity(1), ALL),
                         new Request.RenewUidValidity(),
                         new Request.ReserveEmailIds(1));
         for (Request request : requests) {

@@ -356,6 +356,7 @@ final class ObjectSimulation {
                             it.indexManifests(),
                             remote(ParcelRows.class, it.parcels()),
                             it.retentions(),
+                            it.uidls(),
                             it.accounts(),
                             it.backup(),
                             it.lostChanges(),

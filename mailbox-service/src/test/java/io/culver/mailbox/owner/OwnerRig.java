@@ -149,7 +149,7 @@ final class OwnerRig {
         var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
         var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
-        return new AccountRemoval(store.retentions(), deletion, node, copies);
+        return new AccountRemoval(store.retentions(), store.uidls(), deletion, node, copies);
     }
 
     AccountLogLifecycle mail(AccountOwners node) {

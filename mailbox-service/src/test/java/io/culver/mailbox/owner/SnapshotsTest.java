@@ -192,6 +192,7 @@ class SnapshotsTest {
                         it.indexManifests(),
                         it.parcels(),
                         it.retentions(),
+                        it.uidls(),
                         it.accounts(),
                         it.backup(),
                         it.lostChanges(),

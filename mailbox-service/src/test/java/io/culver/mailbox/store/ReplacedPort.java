@@ -25,6 +25,7 @@ public final class ReplacedPort {
                 store.indexManifests(),
                 store.parcels(),
                 store.retentions(),
+                store.uidls(),
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),

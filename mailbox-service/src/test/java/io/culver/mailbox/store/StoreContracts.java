@@ -124,6 +124,14 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class UidlsOfPop3 extends UidlPagesContract {
+        @Override
+        protected UidlPages pages() {
+            return store().uidls();
+        }
+    }
+
+    @Nested
     class Replacing extends ReplaceContract {
         @Override
         protected Store store() {

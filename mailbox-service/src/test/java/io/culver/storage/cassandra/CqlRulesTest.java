@@ -112,9 +112,10 @@ class CqlRulesTest {
                         "shared_with",
                         "home",
                         "retention",
+                        "uidl",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(18, tables().size());
+        assertEquals(19, tables().size());
     }
 
     @Test

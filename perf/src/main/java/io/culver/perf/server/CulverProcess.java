@@ -79,7 +79,13 @@ public final class CulverProcess implements MailServer {
 
     @Override
     public void start() throws IOException, InterruptedException {
+        start(List.of());
+    }
+
+    /** Starts the server with further options. */
+    public void start(List<String> options) throws IOException, InterruptedException {
         List<String> command = serverCommand("serve");
+        command.addAll(options);
         command.add("--insecure-plaintext-login");
         command.addAll(List.of("--lmtp-port", Integer.toString(lmtp.getPort())));
         command.addAll(List.of("--certificate", certificate.chain().toString()));

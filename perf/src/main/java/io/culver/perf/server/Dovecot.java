@@ -23,6 +23,7 @@ public final class Dovecot implements MailServer {
     private static final Path PROGRAM = Path.of("/usr/sbin/dovecot");
     private static final Path XAPIAN =
             Path.of("/usr/lib/dovecot/modules/lib21_fts_xapian_plugin.so");
+    private static final Path POP3 = Path.of("/usr/lib/dovecot/pop3");
     private static final Path LMTP = Path.of("/usr/lib/dovecot/lmtp");
     private static final Duration IMPORT = Duration.ofMinutes(30);
     private static final String MAIL_USER = "nobody";
@@ -32,6 +33,7 @@ public final class Dovecot implements MailServer {
     private final Kind kind;
     private final InetSocketAddress plain = FreePort.next();
     private final InetSocketAddress tls = FreePort.next();
+    private final InetSocketAddress pop3 = FreePort.next();
     private final InetSocketAddress lmtp = FreePort.next();
 
     /**
@@ -123,6 +125,13 @@ public final class Dovecot implements MailServer {
         return Files.exists(LMTP) ? Optional.of(lmtp) : Optional.empty();
     }
 
+    /**
+     * The address for POP3 without TLS; empty unless Debian's {@code dovecot-pop3d} is installed.
+     */
+    public Optional<InetSocketAddress> pop3() {
+        return Files.exists(POP3) ? Optional.of(pop3) : Optional.empty();
+    }
+
     @Override
     public void addAccounts(List<String> names) throws IOException {
         Files.write(
@@ -161,7 +170,30 @@ public final class Dovecot implements MailServer {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(users(), TestAccount.NAME + ":{PLAIN}" + TestAccount.PASSWORD + "\n");
         Files.writeString(
-                configuration(), kind.settings + configurationText() + deliveryConfiguration());
+                configuration(),
+                kind.settings
+                        + configurationText()
+                        + deliveryConfiguration()
+                        + pop3Configuration());
+    }
+
+    private String pop3Configuration() {
+        return pop3().isEmpty()
+                ? ""
+                : """
+                protocols = $protocols pop3
+                pop3_no_flag_updates = yes
+                service pop3-login {
+                  service_count = 0
+                  inet_listener pop3 {
+                    port = %d
+                  }
+                  inet_listener pop3s {
+                    port = 0
+                  }
+                }
+                """
+                        .formatted(pop3.getPort());
     }
 
     private String deliveryConfiguration() {

@@ -5,10 +5,10 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 
 /** Finds unused ports on loopback, which no connection takes before their server starts. */
-final class FreePort {
+public final class FreePort {
     private FreePort() {}
 
-    static InetSocketAddress next() {
+    public static InetSocketAddress next() {
         return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), ReservedPort.next());
     }
 }

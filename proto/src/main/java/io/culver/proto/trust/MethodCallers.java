@@ -32,6 +32,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Mailboxes   | frontend-imap        | Rename Subscribe Metadata
             culver.mailbox.v1.Mailboxes   | frontend-imap        | SetMetadata Quota
             culver.mailbox.v1.Mailboxes   | frontend-imap        | MyRights Acl SetAcl Owners
+            culver.mailbox.v1.Maildrops   | frontend-imap        | Uidls Remove
             culver.mailbox.v1.Messages    | frontend-imap lmtp   | Append SettleAppend
             culver.mailbox.v1.Messages    | frontend-imap        | Fetch Store Expunge Copy Move
             culver.mailbox.v1.Messages    | frontend-imap        | Search SearchMailboxes Sort Thread

@@ -5,6 +5,7 @@ import io.culver.model.Origin;
 import io.culver.proto.OriginCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.MaildropsGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.model.v1.ModelProto;
 import io.grpc.ClientInterceptor;
@@ -28,6 +29,7 @@ public final class OriginHeader {
                             MailboxesGrpc.getSubscribeMethod(),
                             MailboxesGrpc.getSetMetadataMethod(),
                             MailboxesGrpc.getSetAclMethod(),
+                            MaildropsGrpc.getRemoveMethod(),
                             MessagesGrpc.getAppendMethod(),
                             MessagesGrpc.getImportMethod(),
                             MessagesGrpc.getSettleAppendMethod(),

@@ -96,6 +96,9 @@ public final class DemoCommand implements Callable<Integer> {
         var pair = SelfSignedCertificate.in(data, Clock.systemUTC().instant());
         Map<String, Object> keys = new HashMap<>();
         keys.put(DOMAIN, "localhost");
+        keys.put("culver.pop3.enabled", true);
+        keys.put("culver.pop3.port", 0);
+        keys.put("culver.pop3.tls-port", 0);
         keys.put("culver.lmtp.enabled", true);
         keys.put("culver.lmtp.port", 0);
         keys.put("culver.sieve.enabled", true);

@@ -10,6 +10,7 @@ import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.Pop3Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -95,6 +96,7 @@ final class Foreground {
 
     void printAddresses(CulverServer server) {
         server.frontend().ifPresent(this::print);
+        server.pop3().ifPresent(this::print);
         server.lmtp().ifPresent(lmtp -> out.printf("LMTP on %s%n", lmtp.address()));
         server.scripts().ifPresent(at -> out.printf("ManageSieve on %s%n", at));
         out.flush();
@@ -103,6 +105,11 @@ final class Foreground {
     private void print(ImapFrontend imap) {
         imap.address().ifPresent(at -> out.printf("IMAP on %s%n", at));
         imap.tlsAddress().ifPresent(at -> out.printf("IMAP over TLS on %s%n", at));
+    }
+
+    private void print(Pop3Ports pop3) {
+        out.printf("POP3 on %s%n", pop3.address());
+        pop3.tlsAddress().ifPresent(at -> out.printf("POP3 over TLS on %s%n", at));
     }
 
     /** Reports that the server is ready, and waits until a signal has stopped it. */

@@ -33,6 +33,18 @@ final class ServerOptions {
     @Nullable Integer tlsPort;
 
     @Option(
+            names = "--pop3-port",
+            paramLabel = "N",
+            description = "Serves POP3 with STLS on this port; 0 picks a free one.")
+    @Nullable Integer pop3Port;
+
+    @Option(
+            names = "--pop3-tls-port",
+            paramLabel = "N",
+            description = "Serves POP3 over TLS on this port; 0 picks a free one.")
+    @Nullable Integer pop3TlsPort;
+
+    @Option(
             names = "--lmtp-port",
             paramLabel = "N",
             description = "Takes mail from an MTA by LMTP on this port; 0 picks a free one.")
@@ -70,6 +82,9 @@ final class ServerOptions {
         put(keys, "culver.imap.address", address);
         put(keys, "culver.imap.port", port);
         put(keys, "culver.imap.tls-port", tlsPort);
+        put(keys, "culver.pop3.enabled", (pop3Port == null && pop3TlsPort == null) ? null : true);
+        put(keys, "culver.pop3.port", pop3Port);
+        put(keys, "culver.pop3.tls-port", pop3TlsPort);
         put(keys, "culver.lmtp.enabled", lmtpPort == null ? null : true);
         put(keys, "culver.lmtp.port", lmtpPort);
         put(keys, "culver.sieve.enabled", sievePort == null ? null : true);

@@ -79,6 +79,7 @@ public final class Settings implements AutoCloseable {
                 List.of(
                         ServerSettings.class,
                         ImapSettings.class,
+                        Pop3Settings.class,
                         LmtpSettings.class,
                         SieveSettings.class,
                         LoginSettings.class,
@@ -112,6 +113,10 @@ public final class Settings implements AutoCloseable {
 
     public ImapSettings imap() {
         return bound(ImapSettings.class);
+    }
+
+    public Pop3Settings pop3() {
+        return bound(Pop3Settings.class);
     }
 
     public LmtpSettings lmtp() {

@@ -32,14 +32,26 @@ public final class ConfigurationCheck {
             Buckets.open(settings.objects(), Clock.systemUTC())
                     .ifPresent(it -> it.buckets().forEach(Bucket::close));
             Map.of(
-                            "culver.imap.port", settings.imap().port(),
-                            "culver.imap.tls-port", settings.imap().tlsPort(),
-                            "culver.lmtp.port", settings.lmtp().port(),
-                            "culver.sieve.port", settings.sieve().port(),
-                            "culver.mailbox.port", settings.mailbox().port(),
-                            "culver.search.port", settings.search().port(),
-                            "culver.administration.port", settings.administration().port(),
-                            "culver.management.port", settings.management().port())
+                            "culver.imap.port",
+                            settings.imap().port(),
+                            "culver.imap.tls-port",
+                            settings.imap().tlsPort(),
+                            "culver.pop3.port",
+                            settings.pop3().port(),
+                            "culver.pop3.tls-port",
+                            settings.pop3().tlsPort(),
+                            "culver.lmtp.port",
+                            settings.lmtp().port(),
+                            "culver.sieve.port",
+                            settings.sieve().port(),
+                            "culver.mailbox.port",
+                            settings.mailbox().port(),
+                            "culver.search.port",
+                            settings.search().port(),
+                            "culver.administration.port",
+                            settings.administration().port(),
+                            "culver.management.port",
+                            settings.management().port())
                     .forEach((key, port) -> {
                         var _ = Addresses.of(key, "127.0.0.1", port);
                         harmless.put(key, 0);

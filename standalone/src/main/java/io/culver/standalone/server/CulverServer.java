@@ -167,6 +167,11 @@ public final class CulverServer implements AutoCloseable {
         return frontends.imap();
     }
 
+    /** Where this process serves POP3, if it does. */
+    public Optional<Pop3Ports> pop3() {
+        return frontends.pop3();
+    }
+
     /** Where this process serves ManageSieve, if it does. */
     public Optional<InetSocketAddress> scripts() {
         return frontends.scripts();

@@ -16,12 +16,15 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Starts the servers that clients and MTAs connect to: IMAP with ManageSieve, and LMTP. */
+/**
+ * Starts the servers that clients and MTAs connect to: IMAP with POP3 and ManageSieve, and LMTP.
+ */
 final class FrontendRoles {
     private final ProcessParts process;
     private final Settings settings;
     private final Closers closers;
     private Optional<ImapFrontend> imap = Optional.empty();
+    private Optional<Pop3Ports> pop3 = Optional.empty();
     private Optional<InetSocketAddress> scripts = Optional.empty();
     private Optional<LmtpFrontend> lmtp = Optional.empty();
 
@@ -52,6 +55,12 @@ final class FrontendRoles {
         imap = Optional.of(closers.add(started));
         started.address().ifPresent(it -> process.listens("imap", it));
         started.tlsAddress().ifPresent(it -> process.listens("imaps", it));
+        if (settings.pop3().enabled()) {
+            Pop3Ports ports = Pop3Ports.listen(started, settings);
+            pop3 = Optional.of(ports);
+            process.listens("pop3", ports.address());
+            ports.tlsAddress().ifPresent(it -> process.listens("pop3s", it));
+        }
         if (settings.sieve().enabled()) {
             InetSocketAddress address =
                     Addresses.of(
@@ -99,6 +108,10 @@ final class FrontendRoles {
 
     Optional<ImapFrontend> imap() {
         return imap;
+    }
+
+    Optional<Pop3Ports> pop3() {
+        return pop3;
     }
 
     Optional<InetSocketAddress> scripts() {

@@ -18,7 +18,11 @@ import java.util.stream.DoubleStream;
 final class MetricDetails implements MeterFilter {
     /** Durations that users feel. */
     private static final Set<String> BUCKETED =
-            Set.of("imap_command_seconds", "lmtp_delivery_seconds", "culver_owner_commit_seconds");
+            Set.of(
+                    "imap_command_seconds",
+                    "pop3_command_seconds",
+                    "lmtp_delivery_seconds",
+                    "culver_owner_commit_seconds");
 
     private static final double[] BUCKETS =
             DoubleStream.of(0.005, 0.02, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 10, 30)

@@ -37,6 +37,7 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
+              pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               sieve: {enabled: true, port: 25}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
@@ -162,6 +163,8 @@ class ConfigFileTest {
             assertEquals(
                     new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", false, ""),
                     settings.lmtp());
+            assertEquals(
+                    new Pop3Settings(false, 1110, 1995, "%08Xu%08Xv", "", false), settings.pop3());
             assertEquals(new SieveSettings(false, 4190), settings.sieve());
         }
     }
@@ -208,6 +211,7 @@ class ConfigFileTest {
                             "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
+            assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());

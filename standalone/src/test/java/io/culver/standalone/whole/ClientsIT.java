@@ -50,11 +50,15 @@ class ClientsIT {
     private static CulverProcess culver;
     private static int port;
     private static int tlsPort;
+    private static int pop3Port;
+    private static int pop3TlsPort;
 
     @BeforeAll
     static void start() throws IOException, InterruptedException {
         port = CulverProcess.freePort();
         tlsPort = CulverProcess.freePort();
+        pop3Port = CulverProcess.freePort();
+        pop3TlsPort = CulverProcess.freePort();
         provider = new MockOAuth2Server(providerConfig());
         provider.start();
         Path config = folder.resolve("culver.yml");
@@ -70,6 +74,8 @@ class ClientsIT {
                         "--data=" + folder.resolve("data"),
                         "--port=" + port,
                         "--tls-port=" + tlsPort,
+                        "--pop3-port=" + pop3Port,
+                        "--pop3-tls-port=" + pop3TlsPort,
                         "--certificate=" + certificate.certificate(),
                         "--key=" + certificate.key(),
                         "--account=" + CulverProcess.ACCOUNT,
@@ -146,6 +152,8 @@ class ClientsIT {
                         SCRIPTS.resolve("run").toString(),
                         "--port=" + port,
                         "--tls-port=" + tlsPort,
+                        "--pop3-port=" + pop3Port,
+                        "--pop3-tls-port=" + pop3TlsPort,
                         "--user=" + CulverProcess.ACCOUNT,
                         "--password=" + CulverProcess.PASSWORD,
                         "--issuer=" + provider.issuerUrl(ISSUER),

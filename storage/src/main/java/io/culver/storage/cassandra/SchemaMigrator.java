@@ -46,7 +46,8 @@ final class SchemaMigrator {
                     "V010__small_message.cql",
                     "V011__retention.cql",
                     "V012__sort_keys.cql",
-                    "V013__parcel.cql");
+                    "V013__parcel.cql",
+                    "V014__uidl.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

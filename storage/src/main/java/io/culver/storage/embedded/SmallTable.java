@@ -36,7 +36,10 @@ public enum SmallTable {
     /** See {@code EmbeddedMessageStore}. */
     OVERVIEW(15),
     /** See {@code EmbeddedParcelRows}. */
-    PARCEL(16);
+    PARCEL(16),
+
+    /** See {@code EmbeddedUidlPages}. */
+    UIDL(24);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

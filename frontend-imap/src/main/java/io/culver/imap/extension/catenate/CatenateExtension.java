@@ -19,10 +19,14 @@ public final class CatenateExtension implements Extension {
         this.hits = hits;
     }
 
-    /** {@code capability =/ "CATENATE"}, {@code append-data =/ "CATENATE" …} RFC 4469 §5 */
+    /**
+     * {@code capability =/ "CATENATE"}, {@code append-data =/ "CATENATE" …} RFC 4469 §5; {@code
+     * capability =/ "URL-PARTIAL"} RFC 5550 §5.7.1
+     */
     @Override
     public void extend(Grammar grammar) {
         grammar.capability("CATENATE")
+                .capability("URL-PARTIAL")
                 .appendForm(new AppendCatenate(grammar, largest, new TextMemory(hits)));
     }
 }

@@ -3,6 +3,7 @@ package io.culver.mailbox.operation.api;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.model.MailError;
@@ -14,6 +15,7 @@ public record Services(
         Accounts accounts,
         RevokedLogins logins,
         RestoreMail restoreMail,
+        AccountUidls uidls,
         DialogueFollowers dialogues,
         Optional<ObjectCommands> objects) {
     /** Fails with {@code CANNOT} if the node has no bucket. */

@@ -56,6 +56,7 @@ public final class CassandraStore {
                 new IndexManifestTable(client),
                 new ParcelTable(client),
                 new RetentionTable(client),
+                new UidlTable(client),
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,

@@ -34,6 +34,7 @@ public final class EmbeddedStore {
                 new EmbeddedIndexManifests(database),
                 new EmbeddedParcelRows(database, needsBucket),
                 new EmbeddedRetentionSettings(database),
+                new EmbeddedUidlPages(database),
                 EmbeddedAccountStore.in(database),
                 new EmbeddedBackup(database, needsBucket),
                 recovery,

@@ -19,6 +19,7 @@ public final class MemoryStore {
                 new MemoryIndexManifests(),
                 new MemoryParcelRows(),
                 new MemoryRetentionSettings(),
+                new MemoryUidlPages(),
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,

@@ -1,0 +1,152 @@
+package io.culver.imap.pop3;
+
+import io.culver.model.MailError;
+import io.culver.model.Flag;
+import java.util.stream.IntStream;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.imap.protocol.CommandFailedException;
+import io.culver.imap.limits.FrontendLimits;
+import java.util.Optional;
+import io.culver.model.Flags;
+import io.culver.imap.wire.ResponseWriter;
+import io.culver.imap.store.OpenMailbox;
+import io.culver.model.Uidls;
+import org.jspecify.annotations.Nullable;
+import io.culver.model.FlagChange;
+import io.culver.imap.store.Account;
+import java.util.BitSet;
+import io.culver.imap.protocol.Code;
+import io.culver.imap.protocol.Status;
+import io.culver.imap.protocol.State;
+import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.Reply;
+/**
+ * INBOX as it was at the login, with the marks of one session. There is no lock: messages that
+ * others remove meanwhile can still be read, and removing them again changes nothing. RFC 1939 §5
+ */
+public final class Maildrop {
+    private final Session session;
+    private final Pop3Config config;
+    private final OpenMailbox mailbox;
+    private final MessageList messages;
+    private final MessageReader reader;
+    private final BitSet deleted = new BitSet();
+    private final BitSet retrieved = new BitSet();
+
+    /** Messages that could not be read at the last attempt, although they may exist. */
+    private final BitSet unread = new BitSet();
+
+    /** Null until the client asks for a unique id. */
+    private @Nullable Uidls uidls;
+
+    private long freeCommands;
+
+    private Maildrop(Session session, Account account, Pop3Config config) {
+        this.session = session;
+        this.config = config;
+        this.mailbox = account.open(MailboxName.INBOX, false);
+        this.messages = MessageList.of(mailbox, config.hiding());
+        this.reader = new MessageReader(mailbox, messages);
+        this.freeCommands = (long) FrontendLimits.COMMANDS_PER_MESSAGE * messages.count();
+    }
+
+    /** Gives a session that has just logged in its maildrop, or logs it out and throws. */
+    public static void open(Session session, Pop3Config config) {
+        try {
+            session.attach(new Maildrop(session, ((State.LoggedIn) session.state()).account(), config));
+        } catch (RuntimeException failure) {
+            session.reset();
+            throw failure;
+        }
+    }
+
+    /** The index of the message with this number. Fails the command unless it is there. */
+    int find(long number) {
+        if (number < 1 || number > messages.count()) {
+            throw new CommandFailedException(Status.no("No such message"));
+        }
+        int index = (int) number - 1;
+        if (deleted.get(index)) {
+            throw new CommandFailedException(Status.no("Message is deleted"));
+        }
+        if (freeCommands > 0) {
+            freeCommands--;
+            session.exemptCommand();
+        }
+        return index;
+    }
+
+    /** The indexes of the messages that are not marked as deleted. */
+    IntStream present() {
+        return IntStream.range(0, messages.count()).filter(index -> !deleted.get(index));
+    }
+
+    long size(int index) {
+        return messages.size(index);
+    }
+
+    String uidl(int index) {
+        if (uidls == null) {
+            uidls = mailbox.uidls();
+        }
+        return config.uidls().of(messages.uid(index), mailbox.snapshot().status().uidValidity(), uidls);
+    }
+
+    /**
+     * Writes the lines of a message.
+     *
+     * @param bodyLines as for {@link MessageWriter}
+     */
+    void write(int index, long bodyLines, ResponseWriter out) {
+        var writer = new MessageWriter(out, bodyLines);
+        try {
+            reader.read(index, writer);
+        } catch (MailException failure) {
+            unread.set(index, failure.error() != MailError.NO_SUCH_MESSAGE);
+            throw failure;
+        }
+        writer.end();
+        unread.clear(index);
+        if (bodyLines == MessageWriter.ALL) {
+            retrieved.set(index);
+        }
+    }
+
+    Reply delete(int index) {
+        if (mailbox.account().isReadOnly()) {
+            return Reply.no("This login may only read");
+        }
+        if (unread.get(index)) { // a client that pipelines has not seen the error yet
+            return Reply.no(Code.UNAVAILABLE, "Not deleted, as the message could not be sent");
+        }
+        deleted.set(index);
+        return Reply.ok("Marked");
+    }
+
+    void reset() {
+        deleted.clear();
+        retrieved.clear();
+    }
+
+    /** Removes or hides the marked messages, in one change. RFC 1939 §6 */
+    void update() {
+        if (config.hiding().isEmpty()) {
+            retrieved.andNot(deleted);
+        }
+        if (config.marksSeen() && !mailbox.account().isReadOnly()) {
+            add(Flag.SEEN, retrieved);
+        }
+        if (config.hiding().isPresent()) {
+            add(config.hiding().get(), deleted);
+        } else if (!deleted.isEmpty()) {
+            mailbox.remove(messages.uids(deleted));
+        }
+    }
+
+    private void add(Flag flag, BitSet indexes) {
+        if (!indexes.isEmpty()) {
+            var _ = mailbox.store(messages.uids(indexes), new FlagChange.Add(Flags.of(flag)), Optional.empty());
+        }
+    }
+}

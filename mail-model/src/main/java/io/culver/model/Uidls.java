@@ -1,0 +1,54 @@
+package io.culver.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.HashMap;
+/**
+ * What POP3 needs, beside UIDVALIDITY and UID, so that the unique ids of INBOX never change. RFC
+ * 1939 §7
+ *
+ * @param former the values that UIDVALIDITY had before it was renewed, oldest first
+ * @param kept unique ids that another server gave to single messages
+ */
+public record Uidls(List<Former> former, Map<Uid, String> kept) {
+    public static final Uidls NONE = new Uidls(List.of(), Map.of());
+
+    private static final Pattern VALID = Pattern.compile("[!-~]{1,70}");
+
+    /**
+     * @param next the UIDNEXT when this UIDVALIDITY was replaced
+     */
+    public record Former(UidValidity validity, Uid next) {}
+
+    public Uidls {
+        former = List.copyOf(former);
+        kept = Map.copyOf(kept);
+    }
+
+    public static boolean isValid(String uidl) {
+        return VALID.matcher(uidl).matches();
+    }
+
+    /** Joins parts that have different messages. */
+    public static Uidls of(List<Uidls> parts) {
+        List<Former> former = new ArrayList<>();
+        Map<Uid, String> kept = new HashMap<>();
+        for (Uidls part : parts) {
+            former.addAll(part.former);
+            kept.putAll(part.kept);
+        }
+        return new Uidls(former, kept);
+    }
+
+    /** The UIDVALIDITY that INBOX had when this message arrived. */
+    public UidValidity validityOf(Uid uid, UidValidity current) {
+        for (Former each : former) {
+            if (uid.compareTo(each.next) < 0) {
+                return each.validity;
+            }
+        }
+        return current;
+    }
+}

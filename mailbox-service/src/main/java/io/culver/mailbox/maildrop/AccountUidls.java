@@ -1,0 +1,138 @@
+package io.culver.mailbox.maildrop;
+
+import java.util.ArrayList;
+import io.culver.mailbox.codec.UidlPageCodec;
+import io.culver.mailbox.store.UidlPages;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.Uid;
+import java.util.function.Consumer;
+import io.culver.model.Uidls;
+import io.culver.model.MailException;
+import io.culver.model.OpId;
+import java.util.List;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.model.AccountId;
+import java.util.TreeMap;
+import java.util.Map;
+import io.culver.model.UidSet;
+import io.culver.mailbox.domain.Request;
+import io.culver.model.MailError;
+import java.util.HashMap;
+import io.culver.model.MailboxName;
+/**
+ * Keeps the unique ids of POP3 from changing. Page 0 has the former values of UIDVALIDITY; the
+ * others have the ids of another server.
+ */
+public final class AccountUidls {
+    /** A page has at most 40 KiB. */
+    private static final int UIDS_PER_PAGE = 512;
+
+    private final UidlPages pages;
+    private final AccountOwners owners;
+
+    public AccountUidls(UidlPages pages, AccountOwners owners) {
+        this.pages = pages;
+        this.owners = owners;
+    }
+
+    /** Passes on all that is stored, page by page. */
+    public void read(AccountId account, Consumer<Uidls> out) {
+        pages.forEach(account, page -> out.accept(UidlPageCodec.decode(page.value())));
+    }
+
+    public Uidls read(AccountId account) {
+        List<Uidls> parts = new ArrayList<>();
+        read(account, parts::add);
+        return Uidls.of(parts);
+    }
+
+    /**
+     * Gives all mailboxes a new UIDVALIDITY, and records that the messages of INBOX keep the old
+     * one for POP3. The record comes first: it has no effect until the UIDVALIDITY is new.
+     */
+    public void renewUidValidity(AccountId account, OpId op) {
+        MailboxState inbox = inbox(account);
+        Uidls before = readOrDiscard(account);
+        // After a restore, the pages can be newer than the log.
+        List<Uidls.Former> former = new ArrayList<>(before.former());
+        former.removeIf(it -> it.validity().value() >= inbox.uidValidity().value());
+        if (former.isEmpty() || !former.getLast().next().equals(inbox.uidNext())) {
+            former.add(new Uidls.Former(inbox.uidValidity(), inbox.uidNext()));
+        }
+        put(account, 0, new Uidls(former, Map.of()));
+        Map<Uid, String> kept = new HashMap<>(before.kept());
+        kept.keySet().removeIf(uid -> uid.compareTo(inbox.uidNext()) >= 0);
+        replace(account, before.kept(), kept);
+        var _ = owners.owner(account).execute(op, new Request.RenewUidValidity());
+    }
+
+    /** Damaged pages must not keep clients of IMAP from learning that their caches are wrong. */
+    private Uidls readOrDiscard(AccountId account) {
+        try {
+            return read(account);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            pages.deleteAll(account);
+            return Uidls.NONE;
+        }
+    }
+
+    /**
+     * Sets the unique ids of messages in INBOX; an empty one stands for the computed one. Forgets
+     * those of expunged messages. Fails with {@code NO_SUCH_MESSAGE}, or {@code INVALID} if two
+     * messages would have the same id; then nothing is changed.
+     *
+     * @return all kept ids
+     */
+    public Map<Uid, String> keep(AccountId account, Map<Uid, String> changes) {
+        UidSet present = inbox(account).messages().uids();
+        for (Uid uid : changes.keySet()) {
+            if (!present.contains(uid)) {
+                throw new MailException(MailError.NO_SUCH_MESSAGE, "INBOX has no message with UID " + uid.value());
+            }
+        }
+        Map<Uid, String> before = read(account).kept();
+        Map<Uid, String> after = new TreeMap<>(before);
+        after.putAll(changes);
+        after.entrySet().removeIf(it -> it.getValue().isEmpty() || !present.contains(it.getKey()));
+        Map<String, Uid> seen = new HashMap<>();
+        after.forEach((uid, uidl) -> {
+            Uid other = seen.put(uidl, uid);
+            if (other != null) {
+                throw new MailException(MailError.INVALID, "UID %d and UID %d would have the same UIDL".formatted(other.value(), uid.value()));
+            }
+        });
+        if (!changes.isEmpty()) {
+            replace(account, before, after);
+        }
+        return after;
+    }
+
+    private MailboxState inbox(AccountId account) {
+        return owners.owner(account).current().mailbox(MailboxName.INBOX).orElseThrow(() -> new MailException(MailError.NO_SUCH_MAILBOX, "The account has no INBOX"));
+    }
+
+    /** Writes the pages that differ. */
+    private void replace(AccountId account, Map<Uid, String> before, Map<Uid, String> after) {
+        Map<Integer, Map<Uid, String>> old = byPage(before);
+        Map<Integer, Map<Uid, String>> now = byPage(after);
+        old.keySet().forEach(number -> now.putIfAbsent(number, Map.of()));
+        now.forEach((number, kept) -> {
+            if (!kept.equals(old.get(number))) {
+                put(account, number, new Uidls(List.of(), kept));
+            }
+        });
+    }
+
+    private static Map<Integer, Map<Uid, String>> byPage(Map<Uid, String> kept) {
+        Map<Integer, Map<Uid, String>> all = new TreeMap<>();
+        kept.forEach((uid, uidl) -> all.computeIfAbsent(1 + (int) (uid.value() / UIDS_PER_PAGE), _ -> new HashMap<>()).put(uid, uidl));
+        return all;
+    }
+
+    private void put(AccountId account, int number, Uidls uidls) {
+        pages.put(account, new UidlPages.Page(number, UidlPageCodec.encode(uidls)));
+    }
+}
