@@ -6,7 +6,7 @@ let server;
 let isLoaded = false;
 
 const pane = () => window.document.getElementById('tabmail').currentAbout3Pane;
-const folder = path => path
+const folder = path => path.includes('://') ? MailServices.folderLookup.getFolderForURL(path) : path
     .split('/')
     .reduce((parent, name) => parent?.subFolders.find(child => child.name === name), server.rootFolder);
 const subject = header => header.mime2DecodedSubject;
@@ -129,6 +129,19 @@ globalThis.session = {
     },
 
     has: path => Boolean(folder(path)),
+
+    /** The URIs of all folders that can have messages. A URI can stand for a path. */
+    folders: () => server.rootFolder.descendants.filter(it => !it.noSelect).map(it => it.URI),
+
+    /** Connects anew and lists the folders, as after a start. */
+    discover: () => new Promise(resolve => {
+        server.closeCachedConnections();
+        const listener = { OnStartRunningUrl() {}, OnStopRunningUrl: () => resolve() };
+        MailServices.imap.discoverAllFolders(server.rootFolder, listener, window.msgWindow);
+    }),
+
+    /** The UIDs of the messages that are on the disk. */
+    offline: path => [...folder(path).messages].filter(it => it.flags & Ci.nsMsgMessageFlags.Offline).map(it => it.messageKey),
 
     open: path => pane().displayFolder(folder(path)),
 

@@ -1,7 +1,5 @@
 package io.culver.mailbox;
 
-import io.culver.mailbox.grpc.MaildropsGrpcService;
-import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
@@ -12,16 +10,20 @@ import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.follow.FollowedAccounts;
 import io.culver.mailbox.grpc.AccountMovesGrpcService;
 import io.culver.mailbox.grpc.AdministrationGrpcService;
 import io.culver.mailbox.grpc.ChangesGrpcService;
 import io.culver.mailbox.grpc.FiltersGrpcService;
+import io.culver.mailbox.grpc.FollowingGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
+import io.culver.mailbox.grpc.MaildropsGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.OperationsGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.objects.NodeNeighbours;
 import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.operation.api.Services;
@@ -145,7 +147,8 @@ final class MailParts {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, uidls, dialogues, objects),
+                        new Services(
+                                accounts, revokedLogins, restoreMail, uidls, dialogues, objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,
@@ -156,6 +159,17 @@ final class MailParts {
                         this::backUp,
                         streaming,
                         threads),
+                new FollowingGrpcService(
+                        accounts.names(),
+                        new FollowedAccounts(
+                                owners,
+                                messages.append(),
+                                store.messages(),
+                                uidls,
+                                accountStore.sharing(),
+                                notices,
+                                node.clock()),
+                        new AclIdentifiers(accountStore, threads)),
                 new AccountMovesGrpcService(
                         accounts.names(),
                         owners,

@@ -1,17 +1,18 @@
 package io.culver.proto;
 
 import io.culver.model.Uid;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.HashMap;
 import io.culver.model.Uidls;
 import io.culver.proto.model.v1.ModelProto;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+
 /** Converts what keeps the unique ids of POP3 from changing. */
 public final class UidlsCodec {
     private UidlsCodec() {}
 
     public static ModelProto.Uidls encode(Uidls uidls) {
-        var message = ModelProto.Uidls.newBuilder();
+        var message = ModelProto.Uidls.newBuilder().setFormat(uidls.format());
         for (Uidls.Former it : uidls.former()) {
             message.addFormerBuilder()
                     .setUidValidity(NumberCodec.encode(it.validity()))
@@ -33,6 +34,7 @@ public final class UidlsCodec {
                                         NumberCodec.uidValidity(it.getUidValidity()),
                                         NumberCodec.uid(it.getUidNext())))
                         .toList(),
-                kept);
+                kept,
+                message.getFormat());
     }
 }

@@ -60,11 +60,30 @@ final class Commands {
         PrintStream before = System.out;
         System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertEquals(exit, Culver.run(arguments));
+            assertEquals(
+                    exit, Culver.run(arguments), () -> output.toString(StandardCharsets.UTF_8));
         } finally {
             System.setOut(before);
         }
         return output.toString(StandardCharsets.UTF_8).lines().toList();
+    }
+
+    /** Runs a command, checks its exit code, and returns what it printed on both outputs. */
+    static String output(int exit, String... arguments) {
+        var output = new ByteArrayOutputStream();
+        PrintStream before = System.err;
+        System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
+        try {
+            return String.join("\n", run(exit, arguments))
+                    + "\n"
+                    + output.toString(StandardCharsets.UTF_8);
+        } catch (AssertionError otherCode) {
+            throw new AssertionError(
+                    output.toString(StandardCharsets.UTF_8).replaceAll(".* INFO .*\n", ""),
+                    otherCode);
+        } finally {
+            System.setErr(before);
+        }
     }
 
     /** Runs a command that must fail with one line on standard error that contains the text. */

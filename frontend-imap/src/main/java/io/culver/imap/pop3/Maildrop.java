@@ -1,26 +1,28 @@
 package io.culver.imap.pop3;
 
-import io.culver.model.MailError;
+import io.culver.imap.limits.FrontendLimits;
+import io.culver.imap.protocol.Code;
+import io.culver.imap.protocol.CommandFailedException;
+import io.culver.imap.protocol.Reply;
+import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.State;
+import io.culver.imap.protocol.Status;
+import io.culver.imap.store.Account;
+import io.culver.imap.store.OpenMailbox;
+import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.Flag;
-import java.util.stream.IntStream;
+import io.culver.model.FlagChange;
+import io.culver.model.Flags;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.imap.protocol.CommandFailedException;
-import io.culver.imap.limits.FrontendLimits;
-import java.util.Optional;
-import io.culver.model.Flags;
-import io.culver.imap.wire.ResponseWriter;
-import io.culver.imap.store.OpenMailbox;
+import io.culver.model.UidlFormat;
 import io.culver.model.Uidls;
-import org.jspecify.annotations.Nullable;
-import io.culver.model.FlagChange;
-import io.culver.imap.store.Account;
 import java.util.BitSet;
-import io.culver.imap.protocol.Code;
-import io.culver.imap.protocol.Status;
-import io.culver.imap.protocol.State;
-import io.culver.imap.protocol.Session;
-import io.culver.imap.protocol.Reply;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * INBOX as it was at the login, with the marks of one session. There is no lock: messages that
  * others remove meanwhile can still be read, and removing them again changes nothing. RFC 1939 §5
@@ -40,11 +42,13 @@ public final class Maildrop {
     /** Null until the client asks for a unique id. */
     private @Nullable Uidls uidls;
 
+    private UidlFormat format;
     private long freeCommands;
 
     private Maildrop(Session session, Account account, Pop3Config config) {
         this.session = session;
         this.config = config;
+        this.format = config.uidls();
         this.mailbox = account.open(MailboxName.INBOX, false);
         this.messages = MessageList.of(mailbox, config.hiding());
         this.reader = new MessageReader(mailbox, messages);
@@ -54,7 +58,8 @@ public final class Maildrop {
     /** Gives a session that has just logged in its maildrop, or logs it out and throws. */
     public static void open(Session session, Pop3Config config) {
         try {
-            session.attach(new Maildrop(session, ((State.LoggedIn) session.state()).account(), config));
+            session.attach(
+                    new Maildrop(session, ((State.LoggedIn) session.state()).account(), config));
         } catch (RuntimeException failure) {
             session.reset();
             throw failure;
@@ -89,8 +94,9 @@ public final class Maildrop {
     String uidl(int index) {
         if (uidls == null) {
             uidls = mailbox.uidls();
+            format = uidls.format().isEmpty() ? format : UidlFormat.parse(uidls.format());
         }
-        return config.uidls().of(messages.uid(index), mailbox.snapshot().status().uidValidity(), uidls);
+        return format.of(messages.uid(index), mailbox.snapshot().status().uidValidity(), uidls);
     }
 
     /**
@@ -146,7 +152,11 @@ public final class Maildrop {
 
     private void add(Flag flag, BitSet indexes) {
         if (!indexes.isEmpty()) {
-            var _ = mailbox.store(messages.uids(indexes), new FlagChange.Add(Flags.of(flag)), Optional.empty());
+            var _ =
+                    mailbox.store(
+                            messages.uids(indexes),
+                            new FlagChange.Add(Flags.of(flag)),
+                            Optional.empty());
         }
     }
 }

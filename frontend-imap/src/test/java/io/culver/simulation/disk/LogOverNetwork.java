@@ -122,6 +122,11 @@ final class LogOverNetwork implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        throw new UnsupportedOperationException("no account follows another server");
+    }
+
+    @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
         link.run(() -> disk.log().setStatus(account, expected, next));
     }

@@ -13,6 +13,7 @@ import io.culver.model.AccountUse;
 import io.culver.model.Actor;
 import io.culver.model.AppendResult;
 import io.culver.model.Attempt;
+import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
@@ -24,6 +25,7 @@ import io.culver.model.sieve.FilteredAccount;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
@@ -87,6 +89,22 @@ public final class AppendMessages {
      */
     public Optional<FilteredAccount> filter(AccountId account, String detail) {
         return ActiveFilter.of(owners.owner(account).cachedOutline(), detail, clock.instant());
+    }
+
+    /**
+     * Begins an upload that ends with {@link Upload#store}, for a caller who lists the messages.
+     */
+    public Upload beginContents(AccountId account, EmailId first, int count) {
+        var upload =
+                new Upload(
+                        services,
+                        AccountUse.own(account),
+                        Attempt.first(new OpId(new UUID(0, 0))),
+                        (_, _) -> {
+                            throw new IllegalStateException("the upload has no mailbox");
+                        });
+        upload.useEmailIds(first, count);
+        return upload;
     }
 
     /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */

@@ -112,6 +112,12 @@ public final class Upload {
         takeEmailIds(count);
     }
 
+    /** Gives the messages of an import these email ids, which the caller has reserved. */
+    public void useEmailIds(EmailId first, int count) {
+        groups.markAsImport();
+        emails = LongStream.range(first.value(), first.value() + count).iterator();
+    }
+
     private void takeEmailIds(int count) {
         // The owner is not kept: a slow upload would hold an evicted account on the heap.
         long first = services.owners.owner(account).newEmailIds(count).value();
@@ -212,16 +218,21 @@ public final class Upload {
     }
 
     private AppendResult commitSilently() {
-        endMessage(writes::run);
-        groups.finish();
-        if (messages.isEmpty()) {
+        if (store().isEmpty()) {
             throw new MailException(MailError.INVALID, "No message to append");
         }
-        writes.await();
-        writes.throwFailure();
         Request change = request.of(messages, contentsDigest);
         mayBeCommitted = true;
         return execute(change);
+    }
+
+    /** Finishes the contents, and returns their messages without adding them to a mailbox. */
+    public List<NewMessage> store() {
+        endMessage(writes::run);
+        groups.finish();
+        writes.await();
+        writes.throwFailure();
+        return messages;
     }
 
     private AppendResult execute(Request change) {

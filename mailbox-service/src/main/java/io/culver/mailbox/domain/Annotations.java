@@ -81,7 +81,7 @@ public final class Annotations {
     }
 
     /** With these values set; a name with an absent value is removed. */
-    Annotations with(Map<AnnotationName, Optional<Octets>> changes) {
+    public Annotations with(Map<AnnotationName, Optional<Octets>> changes) {
         TreePMap<AnnotationName, Octets> after = values;
         for (var it : changes.entrySet()) {
             after =

@@ -42,7 +42,7 @@ public final class Keywords {
     }
 
     /** The same flags in the spelling of first use. */
-    Flags spell(Flags flags) {
+    public Flags spell(Flags flags) {
         boolean isSpelled = flags.stream().allMatch(it -> spelling(it).name().equals(it.name()));
         return isSpelled ? flags : Flags.copyOf(flags.stream().map(this::spelling).toList());
     }

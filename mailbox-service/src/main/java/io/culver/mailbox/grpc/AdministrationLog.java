@@ -42,7 +42,8 @@ public final class AdministrationLog implements ServerInterceptor {
         return new SimpleForwardingServerCallListener<>(next.startCall(logged, headers)) {
             @Override
             public void onMessage(Q request) {
-                logged.account = text(request, "login");
+                // Of a stream, only the first request has the name.
+                logged.account = logged.account.isEmpty() ? text(request, "login") : logged.account;
                 logged.group = text(request, "group");
                 logged.newName = text(request, "new_login") + text(request, "alias");
                 if (request instanceof AccountParts parts) {

@@ -1,27 +1,28 @@
 package io.culver.mailbox.maildrop;
 
-import java.util.ArrayList;
 import io.culver.mailbox.codec.UidlPageCodec;
-import io.culver.mailbox.store.UidlPages;
-import io.culver.mailbox.owner.AccountOwners;
-import io.culver.model.Uid;
-import java.util.function.Consumer;
-import io.culver.model.Uidls;
-import io.culver.model.MailException;
-import io.culver.model.OpId;
-import java.util.List;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.model.AccountId;
-import java.util.TreeMap;
-import java.util.Map;
-import io.culver.model.UidSet;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.UidlPages;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
-import java.util.HashMap;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.OpId;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import io.culver.model.Uidls;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
 /**
- * Keeps the unique ids of POP3 from changing. Page 0 has the former values of UIDVALIDITY; the
- * others have the ids of another server.
+ * Keeps the unique ids of POP3 from changing. Page 0 has the format and the former values of
+ * UIDVALIDITY; the others have the ids of another server.
  */
 public final class AccountUidls {
     /** A page has at most 40 KiB. */
@@ -59,7 +60,7 @@ public final class AccountUidls {
         if (former.isEmpty() || !former.getLast().next().equals(inbox.uidNext())) {
             former.add(new Uidls.Former(inbox.uidValidity(), inbox.uidNext()));
         }
-        put(account, 0, new Uidls(former, Map.of()));
+        put(account, 0, new Uidls(former, Map.of(), before.format()));
         Map<Uid, String> kept = new HashMap<>(before.kept());
         kept.keySet().removeIf(uid -> uid.compareTo(inbox.uidNext()) >= 0);
         replace(account, before.kept(), kept);
@@ -90,7 +91,8 @@ public final class AccountUidls {
         UidSet present = inbox(account).messages().uids();
         for (Uid uid : changes.keySet()) {
             if (!present.contains(uid)) {
-                throw new MailException(MailError.NO_SUCH_MESSAGE, "INBOX has no message with UID " + uid.value());
+                throw new MailException(
+                        MailError.NO_SUCH_MESSAGE, "INBOX has no message with UID " + uid.value());
             }
         }
         Map<Uid, String> before = read(account).kept();
@@ -101,7 +103,10 @@ public final class AccountUidls {
         after.forEach((uid, uidl) -> {
             Uid other = seen.put(uidl, uid);
             if (other != null) {
-                throw new MailException(MailError.INVALID, "UID %d and UID %d would have the same UIDL".formatted(other.value(), uid.value()));
+                throw new MailException(
+                        MailError.INVALID,
+                        "UID %d and UID %d would have the same UIDL"
+                                .formatted(other.value(), uid.value()));
             }
         });
         if (!changes.isEmpty()) {
@@ -110,8 +115,20 @@ public final class AccountUidls {
         return after;
     }
 
+    /** Stores these in place of what was read before; writes only the pages that differ. */
+    public void replace(AccountId account, Uidls before, Uidls after) {
+        replace(account, before.kept(), after.kept());
+        if (!before.former().equals(after.former()) || !before.format().equals(after.format())) {
+            put(account, 0, new Uidls(after.former(), Map.of(), after.format()));
+        }
+    }
+
     private MailboxState inbox(AccountId account) {
-        return owners.owner(account).current().mailbox(MailboxName.INBOX).orElseThrow(() -> new MailException(MailError.NO_SUCH_MAILBOX, "The account has no INBOX"));
+        return owners.owner(account)
+                .current()
+                .mailbox(MailboxName.INBOX)
+                .orElseThrow(() ->
+                        new MailException(MailError.NO_SUCH_MAILBOX, "The account has no INBOX"));
     }
 
     /** Writes the pages that differ. */
@@ -128,7 +145,9 @@ public final class AccountUidls {
 
     private static Map<Integer, Map<Uid, String>> byPage(Map<Uid, String> kept) {
         Map<Integer, Map<Uid, String>> all = new TreeMap<>();
-        kept.forEach((uid, uidl) -> all.computeIfAbsent(1 + (int) (uid.value() / UIDS_PER_PAGE), _ -> new HashMap<>()).put(uid, uidl));
+        kept.forEach((uid, uidl) ->
+                all.computeIfAbsent(1 + (int) (uid.value() / UIDS_PER_PAGE), _ -> new HashMap<>())
+                        .put(uid, uidl));
         return all;
     }
 

@@ -241,7 +241,7 @@ public final class AccountOwners implements AutoCloseable {
      */
     public boolean sweep(AccountId account) {
         Optional<Head> head = damaged.head(account);
-        return head.isPresent()
+        return head.filter(it -> !it.isFollowing()).isPresent()
                 && damaged.isSound(account)
                 && isSweepDue(account, head.get())
                 && owner(account).sweep();
@@ -278,11 +278,28 @@ public final class AccountOwners implements AutoCloseable {
     }
 
     /**
-     * Makes a closed account accessible again. Fails with {@code NO_SUCH_ACCOUNT} if it has been
-     * removed.
+     * Makes a closed account accessible again, unless it followed another server. Fails with {@code
+     * NO_SUCH_ACCOUNT} if it has been removed.
      */
     public void open(AccountId account) {
-        environment.log().open(account);
+        boolean follows =
+                environment
+                        .log()
+                        .head(account)
+                        .filter(Head::isClosed)
+                        .filter(wholeState(account)::wasFollowing)
+                        .isPresent();
+        environment
+                .log()
+                .setStatus(
+                        account,
+                        Head.Status.CLOSED,
+                        follows ? Head.Status.FOLLOWING : Head.Status.OPEN);
+    }
+
+    /** Replaces the state of an account as a whole. */
+    public WholeState wholeState(AccountId account) {
+        return new WholeState(account, environment, () -> owners.remove(account));
     }
 
     /**

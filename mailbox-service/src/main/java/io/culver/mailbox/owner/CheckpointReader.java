@@ -113,7 +113,7 @@ final class CheckpointReader {
         return new EmailId(root(checkpoint).counters().nextEmail());
     }
 
-    private CheckpointRoot root(Checkpoint checkpoint) {
+    CheckpointRoot root(Checkpoint checkpoint) {
         ObjectId id = checkpoint.root();
         return RootCodec.decode(environment.snapshots().get(account, id), id);
     }

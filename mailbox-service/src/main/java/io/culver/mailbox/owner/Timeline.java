@@ -137,6 +137,7 @@ final class Timeline {
     private void readOutline() {
         environment.metrics().headRead();
         OutlinedHead read = damaged.outlinedHead(account).orElseThrow(Timeline::noSuchAccount);
+        read.head().requireReadable();
         OutlinedAccount before = outlined;
         if (before != null) {
             LogReader.requireNoFork(before.head(), read.head());
@@ -324,10 +325,15 @@ final class Timeline {
         return next;
     }
 
-    /** Reads the head of the log. Fails with {@code NO_SUCH_ACCOUNT} if there is no log. */
+    /**
+     * Reads the head of the log. Fails with {@code NO_SUCH_ACCOUNT} if there is no log, or as
+     * {@link Head#requireReadable}.
+     */
     Head head() {
         environment.metrics().headRead();
-        return damaged.head(account).orElseThrow(Timeline::noSuchAccount);
+        Head head = damaged.head(account).orElseThrow(Timeline::noSuchAccount);
+        head.requireReadable();
+        return head;
     }
 
     private static MailException noSuchAccount() {

@@ -83,6 +83,17 @@ public interface AccountLog {
             AccountId account, Optional<Checkpoint> previous, Checkpoint next, ModSeq floor);
 
     /**
+     * Replaces all entries by one, and installs a checkpoint that includes it, if the log still has
+     * the end and the status of {@code expected}. Linearizable with all other changes; can be
+     * repeated. After a failure it may have been done.
+     *
+     * @param commit has the one entry
+     * @param next of {@link Head#restarted}; its floor is not below the end of the log
+     * @return whether the log has this head, by this call or an earlier one
+     */
+    boolean restart(AccountId account, Head expected, Commit commit, Head next);
+
+    /**
      * Changes the status of a log, which decides whether it accepts appends and checkpoints.
      * Linearizable with both. Does nothing if the present status is not the expected one. After a
      * failure the status may have changed.
@@ -104,6 +115,7 @@ public interface AccountLog {
      * was.
      */
     default void close(AccountId account) {
+        setStatus(account, Head.Status.FOLLOWING, Head.Status.CLOSED);
         setStatus(account, Head.Status.OPEN, Head.Status.CLOSED);
         setStatus(account, Head.Status.FROZEN, Head.Status.CLOSED);
         setStatus(account, Head.Status.MOVING, Head.Status.CLOSED);

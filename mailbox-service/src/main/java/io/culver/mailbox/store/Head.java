@@ -33,7 +33,9 @@ public record Head(
         /** The account was deleted. */
         CLOSED(2),
         /** The account is being moved to another service, or was. Versions before see FROZEN. */
-        MOVING(3);
+        MOVING(3),
+        /** An import fills the account, and nobody else can use it. Versions before see FROZEN. */
+        FOLLOWING(4);
 
         private final byte number;
 
@@ -51,6 +53,7 @@ public record Head(
                 case 0 -> OPEN;
                 case 2 -> CLOSED;
                 case 3 -> MOVING;
+                case 4 -> FOLLOWING;
                 default -> FROZEN;
             };
         }
@@ -107,7 +110,7 @@ public record Head(
 
     /**
      * Fails with {@code CORRUPTION} if the log is frozen, {@code NO_SUCH_ACCOUNT} if it is closed,
-     * and {@code UNAVAILABLE} while the account is moved.
+     * and {@code UNAVAILABLE} while the account is moved or follows another server.
      */
     public void requireOpen() {
         switch (status) {
@@ -118,7 +121,44 @@ public record Head(
             case MOVING ->
                     throw new MailException(
                             MailError.UNAVAILABLE, "The account is being moved to another service");
+            case FOLLOWING -> requireReadable();
         }
+    }
+
+    /**
+     * Fails with {@code UNAVAILABLE} while the account follows another server: programs would
+     * delete their copies of what is not here yet.
+     */
+    public void requireReadable() {
+        if (isFollowing()) {
+            throw new MailException(
+                    MailError.UNAVAILABLE,
+                    "The account follows another server until culver account open");
+        }
+    }
+
+    public boolean isFollowing() {
+        return status == Status.FOLLOWING;
+    }
+
+    /**
+     * The head of a log that begins anew with one entry, which the checkpoint includes.
+     *
+     * @param commit has that entry
+     */
+    public static Head restarted(Commit commit, Checkpoint checkpoint, Status status) {
+        return new Head(
+                checkpoint.seq(),
+                Optional.of(commit.id()),
+                Optional.of(commit.hash()),
+                Optional.of(checkpoint),
+                new ModSeq(checkpoint.seq().value() - 1),
+                status);
+    }
+
+    /** Whether a restart that expects this head may replace the present one. */
+    public boolean isStill(Head present) {
+        return endsAtSameEntryAs(present) && status == present.status;
     }
 
     /**

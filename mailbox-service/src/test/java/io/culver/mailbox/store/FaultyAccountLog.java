@@ -131,6 +131,11 @@ public final class FaultyAccountLog implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        return log.restart(account, expected, commit, next);
+    }
+
+    @Override
     public synchronized void delete(AccountId account) {
         log.delete(account);
     }

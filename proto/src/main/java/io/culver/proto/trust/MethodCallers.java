@@ -56,6 +56,7 @@ public final class MethodCallers {
             culver.mailbox.v1.GroupAdministration   | | ListGroup
             culver.mailbox.v1.AccountMoves          | | ReadAccount WriteAccount HoldAccount
             culver.mailbox.v1.AccountMoves          | | ReleaseAccount
+            culver.mailbox.v1.Following             | | Follow OpenAccount
             culver.mailbox.v1.SessionAdministration | | ListSessions EndSessions
             culver.mailbox.v1.LoginAdministration   | | AddAppPassword ListAppPasswords
             culver.mailbox.v1.LoginAdministration   | | RevokeAppPassword SetSecondFactor ListLogins

@@ -44,6 +44,7 @@ public final class CommandTree {
                     AppPasswordCommand.class,
                     LoginsCommand.class,
                     MoveAccountCommand.class,
+                    OpenAccountCommand.class,
                     PackAccountCommand.class,
                     RetentionCommand.class,
                     SecondFactorCommand.class,

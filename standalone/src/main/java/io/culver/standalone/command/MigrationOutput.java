@@ -23,6 +23,11 @@ final class MigrationOutput implements Migrations.Listener {
         this.bar = bar;
     }
 
+    /** A bar that counts the octets of messages. */
+    static ProgressBar bar(String task) {
+        return ProgressBars.of(task).setUnit(" MiB", 1024L * 1024).setInitialMax(0).build();
+    }
+
     @Override
     public MigrationListener listenTo(Migrations.Account account) {
         return new MigrationListener() {

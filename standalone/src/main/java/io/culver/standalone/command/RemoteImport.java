@@ -3,10 +3,13 @@ package io.culver.standalone.command;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
+import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.migration.AccountList;
 import io.culver.transfer.migration.AccountMigration;
+import io.culver.transfer.migration.FollowSource;
+import io.culver.transfer.migration.FollowedMigrations;
 import io.culver.transfer.migration.Migrations;
 import io.culver.transfer.migration.RemoteLogin;
 import io.culver.transfer.migration.RemoteServer;
@@ -23,7 +26,6 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code culver import} for mail of another IMAP server. */
 final class RemoteImport {
-    private static final long MEBIBYTE = 1024L * 1024;
     private static final String PASSWORD_VARIABLE = "CULVER_IMPORT_PASSWORD";
 
     // Picocli passes null for an option that is not given.
@@ -79,6 +81,26 @@ final class RemoteImport {
     private boolean followsDeletions;
 
     @Option(
+            names = "--keep-uids",
+            description =
+                    "Makes new accounts equal to those there, with all their numbers, so that mail programs load nothing anew. Nobody can use them until 'account open'.")
+    private boolean keepsUids;
+
+    @Option(
+            names = "--pop3-from",
+            paramLabel = "SERVER",
+            description =
+                    "With --keep-uids: keeps the UIDLs of pop3s://host[:port], or pop3://host[:port] for STLS.")
+    private String pop3 = "";
+
+    @Option(
+            names = "--sieve-from",
+            paramLabel = "PLACE",
+            description =
+                    "With --keep-uids: copies Sieve scripts from sieve://host[:port], or from Dovecot's home directories, such as /var/vmail/%%d/%%n.")
+    private String scripts = "";
+
+    @Option(
             names = "--authority",
             paramLabel = "FILE",
             description =
@@ -109,14 +131,26 @@ final class RemoteImport {
         if (atOnce < 1) {
             throw new ConfigurationException("--at-once is " + atOnce + ": give 1 or more");
         }
+        if (!keepsUids && !(pop3.isEmpty() && scripts.isEmpty())) {
+            throw new ConfigurationException("--pop3-from and --sieve-from need --keep-uids");
+        }
+        if (keepsUids && !mailbox.isInbox()) {
+            throw new ConfigurationException(
+                    "--keep-uids copies whole accounts: leave out --mailbox");
+        }
+        var source =
+                new FollowSource(String.valueOf(from), pop3, scripts, isPlaintext, trust(), without)
+                        .checked();
         List<Migrations.Account> wanted = accounts(account);
         try (AdministrationClient client = service.connect();
-                ProgressBar bar =
-                        ProgressBars.of("import")
-                                .setUnit(" MiB", MEBIBYTE)
-                                .setInitialMax(0)
-                                .build()) {
+                ProgressBar bar = MigrationOutput.bar("import")) {
             var output = new MigrationOutput(command, bar);
+            if (keepsUids) {
+                var followed =
+                        new FollowedMigrations(
+                                client, service.migrationRecords(), new SieveLanguage(), output);
+                return followed.follow(source, wanted, atOnce) ? 0 : CommandLine.ExitCode.SOFTWARE;
+            }
             var migrations =
                     new Migrations(
                             client,

@@ -18,7 +18,16 @@ final class RunningService {
 
     /** The directory for the records of imports from other servers. */
     Path migrationRecords() {
-        return data.resolve("migration");
+        return migrationRecords(data);
+    }
+
+    /** The same for a command that inherits {@code --data}. */
+    static Path migrationRecords(CommandSpec command) {
+        return migrationRecords(command.findOption("--data").<Path>getValue());
+    }
+
+    private static Path migrationRecords(Path directory) {
+        return directory.resolve("migration");
     }
 
     AdministrationClient connect() {

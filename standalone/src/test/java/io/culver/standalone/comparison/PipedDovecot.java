@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
@@ -55,6 +56,12 @@ public final class PipedDovecot {
                         """
                                         .replace("@DIR@", directory.toString())
                                 + (isRoot ? "mail_uid = nobody\nmail_gid = nogroup\n" : ""));
+    }
+
+    /** Adds lines to the configuration. */
+    public PipedDovecot with(String settings) throws IOException {
+        Files.writeString(configuration, settings, StandardOpenOption.APPEND);
+        return this;
     }
 
     public static boolean isInstalled() {

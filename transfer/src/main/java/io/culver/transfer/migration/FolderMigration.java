@@ -85,7 +85,7 @@ final class FolderMigration {
             try {
                 run(followsDeletions, isFirst, listing == 1);
                 return;
-            } catch (MessageBatch.ChangedException e) {
+            } catch (MessageFetch.ChangedException e) {
                 if (listing == LISTINGS_MAX) {
                     throw e;
                 }
@@ -171,7 +171,7 @@ final class FolderMigration {
         }
     }
 
-    private static List<List<RemoteMessage>> batches(List<RemoteMessage> messages) {
+    static List<List<RemoteMessage>> batches(List<RemoteMessage> messages) {
         List<List<RemoteMessage>> batches = new ArrayList<>();
         long octets = BATCH_OCTETS_MAX;
         for (RemoteMessage message : messages) {

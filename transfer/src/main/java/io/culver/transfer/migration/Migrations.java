@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import org.apache.commons.io.file.PathUtils;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,7 +63,7 @@ public final class Migrations {
         }
     }
 
-    private static Path directory(Path records, AccountId account) {
+    static Path directory(Path records, AccountId account) {
         return records.resolve(account.toString());
     }
 
@@ -88,13 +90,17 @@ public final class Migrations {
      * @param atOnce how many accounts are imported at the same time
      */
     public boolean run(List<Account> accounts, int atOnce) {
+        Map<LoginName, List<Account>> byTarget = new LinkedHashMap<>();
+        accounts.forEach(it -> byTarget.computeIfAbsent(it.here(), _ -> new ArrayList<>()).add(it));
+        return inParallel(byTarget.values(), atOnce, this::runAll);
+    }
+
+    /** Runs a step for each element, and returns whether all have succeeded. */
+    static <T> boolean inParallel(Collection<T> all, int atOnce, Predicate<T> step) {
         try (ExecutorService threads =
                 Executors.newFixedThreadPool(atOnce, Thread.ofVirtual().factory())) {
-            Map<LoginName, List<Account>> byTarget = new LinkedHashMap<>();
-            accounts.forEach(
-                    it -> byTarget.computeIfAbsent(it.here(), _ -> new ArrayList<>()).add(it));
             List<Future<Boolean>> results = new ArrayList<>();
-            byTarget.values().forEach(it -> results.add(threads.submit(() -> runAll(it))));
+            all.forEach(it -> results.add(threads.submit(() -> step.test(it))));
             boolean isComplete = true;
             for (Future<Boolean> result : results) {
                 isComplete &= result.get();

@@ -1,6 +1,7 @@
 package io.culver.transfer.migration;
 
 import io.culver.model.UidSet;
+import jakarta.mail.Quota;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -11,15 +12,18 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.eclipse.angus.mail.iap.BadCommandException;
 import org.eclipse.angus.mail.iap.CommandFailedException;
 import org.eclipse.angus.mail.iap.ProtocolException;
 import org.eclipse.angus.mail.iap.Response;
+import org.eclipse.angus.mail.imap.ACL;
 import org.eclipse.angus.mail.imap.protocol.IMAPProtocol;
 import org.eclipse.angus.mail.imap.protocol.IMAPResponse;
 import org.eclipse.angus.mail.imap.protocol.ListInfo;
 import org.eclipse.angus.mail.imap.protocol.Namespaces;
+import org.eclipse.angus.mail.imap.protocol.Status;
 import org.eclipse.angus.mail.util.MailLogger;
 import org.eclipse.angus.mail.util.SocketConnectException;
 
@@ -158,6 +162,42 @@ final class RemoteConnection implements AutoCloseable {
     Namespaces namespaces() throws IOException {
         try {
             return wire.namespace();
+        } catch (ProtocolException e) {
+            throw failure(e);
+        }
+    }
+
+    /** With HIGHESTMODSEQ, if the server has mod-sequences. */
+    Status status(String name) throws IOException {
+        String items = "MESSAGES UIDNEXT UIDVALIDITY" + (hasModSeqs() ? " HIGHESTMODSEQ" : "");
+        try {
+            return Optional.ofNullable(wire.status(name, items.split(" ")))
+                    .orElseThrow(() -> new ServerRefusedException("it reports no status"));
+        } catch (ProtocolException e) {
+            throw failure(e);
+        }
+    }
+
+    boolean hasModSeqs() {
+        return hasCapability("CONDSTORE") || hasCapability("QRESYNC");
+    }
+
+    /** The rights of each identifier; none if the server has no ACL. */
+    List<ACL> acl(String name) throws IOException {
+        try {
+            return hasCapability("ACL") ? List.of(wire.getACL(name)) : List.of();
+        } catch (ProtocolException e) {
+            throw failure(e);
+        }
+    }
+
+    /** The limits of the quota roots of INBOX, for a server with QUOTA. */
+    List<Quota.Resource> limits() throws IOException {
+        try {
+            return Stream.of(wire.getQuotaRoot("INBOX"))
+                    .filter(it -> it.resources != null)
+                    .flatMap(it -> Stream.of(it.resources))
+                    .toList();
         } catch (ProtocolException e) {
             throw failure(e);
         }

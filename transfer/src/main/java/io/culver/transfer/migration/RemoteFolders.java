@@ -40,10 +40,7 @@ final class RemoteFolders {
     /** Returns INBOX first, then the others by name. */
     List<RemoteFolder> read(RemoteConnection connection) throws IOException {
         List<ListInfo> listed = connection.list(listCommand(connection));
-        RemoteNamespace namespace =
-                connection.hasCapability("NAMESPACE")
-                        ? RemoteNamespace.of(connection.namespaces())
-                        : RemoteNamespace.guess(listed);
+        RemoteNamespace namespace = RemoteNamespace.of(connection, listed);
         Set<String> subscribed = subscribed(connection, listed);
         List<RemoteFolder> folders = new ArrayList<>();
         Map<MailboxName, String> taken = new HashMap<>();
@@ -62,7 +59,7 @@ final class RemoteFolders {
      * Returns the subscribed folders, or all if the server has no LSUB, which IMAP4rev2 dropped:
      * many mail programs hide unsubscribed mailboxes.
      */
-    private static Set<String> subscribed(RemoteConnection connection, List<ListInfo> listed)
+    static Set<String> subscribed(RemoteConnection connection, List<ListInfo> listed)
             throws IOException {
         List<ListInfo> subscribed;
         try {
@@ -73,7 +70,7 @@ final class RemoteFolders {
         return subscribed.stream().map(it -> it.name).collect(Collectors.toSet());
     }
 
-    private static String listCommand(RemoteConnection connection) {
+    static String listCommand(RemoteConnection connection) {
         if (connection.hasCapability("SPECIAL-USE")) {
             return connection.hasCapability("LIST-EXTENDED")
                     ? "LIST \"\" \"*\" RETURN (SPECIAL-USE)"
@@ -120,7 +117,7 @@ final class RemoteFolders {
     }
 
     /** Angus Mail does not know that {@code \NonExistent} implies {@code \Noselect}. RFC 5258 §3 */
-    private static boolean canOpen(ListInfo listed) {
+    static boolean canOpen(ListInfo listed) {
         return listed.canOpen
                 && Stream.of(listed.attrs).noneMatch("\\NonExistent"::equalsIgnoreCase);
     }
@@ -129,7 +126,7 @@ final class RemoteFolders {
         return Stream.of(listed.attrs).anyMatch("\\Inbox"::equalsIgnoreCase);
     }
 
-    private static Optional<SpecialUse> use(ListInfo listed) {
+    static Optional<SpecialUse> use(ListInfo listed) {
         return Stream.of(listed.attrs)
                 .flatMap(it ->
                         SpecialUse.parse(it)

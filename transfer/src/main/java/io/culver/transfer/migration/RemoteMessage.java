@@ -26,7 +26,28 @@ import org.jspecify.annotations.Nullable;
  * @param content empty if it was not requested, or not sent
  */
 record RemoteMessage(
-        Uid uid, long size, Optional<InternalDate> date, Flags flags, Optional<Octets> content) {
+        Uid uid,
+        long size,
+        Optional<InternalDate> date,
+        Flags flags,
+        Optional<Octets> content,
+        Numbers numbers) {
+    /**
+     * What only an import that keeps UIDs needs.
+     *
+     * @param position the message's sequence number
+     * @param modSeq 0 if it was not requested
+     */
+    record Numbers(long position, long modSeq, Optional<InternalDate> saved) {}
+
+    RemoteMessage(
+            Uid uid,
+            long size,
+            Optional<InternalDate> date,
+            Flags flags,
+            Optional<Octets> content) {
+        this(uid, size, date, flags, content, new Numbers(0, 0, Optional.empty()));
+    }
 
     /** {@code date-time} RFC 9051 §9 */
     private static final DateTimeFormatter DATE =
@@ -46,6 +67,8 @@ record RemoteMessage(
             throws IOException {
         long uid = 0;
         long size = 0;
+        long modSeq = 0;
+        Optional<InternalDate> saved = Optional.empty();
         Optional<InternalDate> date = Optional.empty();
         Flags flags = Flags.NONE;
         Optional<Octets> content = Optional.empty();
@@ -58,8 +81,10 @@ record RemoteMessage(
                 case "UID" -> uid = in.readLong();
                 case "RFC822.SIZE" -> size = in.readLong();
                 case "INTERNALDATE" -> date = date(in.readString());
+                case "SAVEDATE" -> saved = date(in.readString());
+                case "MODSEQ" -> modSeq = modSeq(in.readSimpleList());
                 case "FLAGS" -> flags = flags(in.readSimpleList(), invalidFlags);
-                case "BODY[" -> {
+                case "BODY[", "BODY[HEADER" -> {
                     in.skip(1); // the closing bracket
                     content = content(in.readByteArray());
                 }
@@ -70,7 +95,22 @@ record RemoteMessage(
         }
         return uid < 1 || uid > Uid.MAX
                 ? Optional.empty()
-                : Optional.of(new RemoteMessage(new Uid(uid), size, date, flags, content));
+                : Optional.of(
+                        new RemoteMessage(
+                                new Uid(uid),
+                                size,
+                                date,
+                                flags,
+                                content,
+                                new Numbers(in.getNumber(), modSeq, saved)));
+    }
+
+    private static long modSeq(String @Nullable [] list) throws IOException {
+        try {
+            return Long.parseLong(list == null || list.length != 1 ? "" : list[0]);
+        } catch (NumberFormatException e) {
+            throw new IOException("the server sent an invalid mod-sequence", e);
+        }
     }
 
     private static Optional<InternalDate> date(@Nullable String text) {

@@ -1,5 +1,6 @@
 package io.culver.transfer.migration;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,6 +20,20 @@ final class RemoteNamespace {
 
     private RemoteNamespace(List<Prefix> prefixes) {
         this.prefixes = prefixes;
+    }
+
+    static RemoteNamespace of(RemoteConnection connection, List<ListInfo> listed)
+            throws IOException {
+        return connection.hasCapability("NAMESPACE") ? of(connection.namespaces()) : guess(listed);
+    }
+
+    /** The shortest prefix of the user's own folders. */
+    String ownPrefix() {
+        return prefixes.reversed().stream()
+                .filter(Prefix::isOwn)
+                .map(Prefix::text)
+                .findFirst()
+                .orElse("");
     }
 
     static RemoteNamespace of(Namespaces response) {

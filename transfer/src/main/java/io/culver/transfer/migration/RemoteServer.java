@@ -3,6 +3,7 @@ package io.culver.transfer.migration;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -15,12 +16,28 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
+import org.eclipse.angus.mail.util.MailSSLSocketFactory;
 
 /** The IMAP server to import from, and how connections to it are secured. */
 public record RemoteServer(String host, int port, Security security, Trust trust) {
-    private static final int PORT = 143;
-    private static final int TLS_PORT = 993;
+    /** What a server speaks, with its usual ports. */
+    public enum Protocol {
+        IMAP(143, 993),
+        POP3(110, 995),
+        SIEVE(4190, 4190);
+
+        private final int port;
+        private final int tlsPort;
+
+        Protocol(int port, int tlsPort) {
+            this.port = port;
+            this.tlsPort = tlsPort;
+        }
+    }
 
     /** When TLS begins. RFC 8314 §3 */
     public enum Security {
@@ -51,31 +68,42 @@ public record RemoteServer(String host, int port, Security security, Trust trust
      * @throws InvalidInputException if the text is neither
      */
     public static RemoteServer parse(String text, boolean isPlaintext, Trust trust) {
+        return parse(text, Protocol.IMAP, isPlaintext, trust);
+    }
+
+    /** The same for any protocol. */
+    public static RemoteServer parse(
+            String text, Protocol protocol, boolean isPlaintext, Trust trust) {
+        String name = protocol.name().toLowerCase(Locale.ROOT);
         URI uri;
         try {
             uri = new URI(text);
         } catch (URISyntaxException _) {
-            throw notAServer(text);
+            throw notAServer(text, name);
         }
         String scheme = Optional.ofNullable(uri.getScheme()).orElse("").toLowerCase(Locale.ROOT);
-        boolean isTls = scheme.equals("imaps");
+        boolean isTls = scheme.equals(name + "s");
         boolean isServer = uri.getHost() != null && uri.getUserInfo() == null;
-        if (!isServer || !(isTls || scheme.equals("imap")) || !uri.getPath().matches("/?")) {
-            throw notAServer(text);
+        if (!isServer || !(isTls || scheme.equals(name)) || !uri.getPath().matches("/?")) {
+            throw notAServer(text, name);
         }
         if (isTls && isPlaintext) {
             throw new InvalidInputException(
-                    text + " is never plaintext: give imap://, or leave out --insecure-plaintext");
+                    text
+                            + " is never plaintext: give "
+                            + name
+                            + "://, or leave out --insecure-plaintext");
         }
-        int port = uri.getPort() > 0 ? uri.getPort() : isTls ? TLS_PORT : PORT;
+        int port = uri.getPort() > 0 ? uri.getPort() : isTls ? protocol.tlsPort : protocol.port;
         String host = uri.getHost().replaceAll("[\\[\\]]", "");
         Security plain = isPlaintext ? Security.NONE : Security.STARTTLS;
         return new RemoteServer(host, port, isTls ? Security.TLS : plain, trust);
     }
 
-    private static InvalidInputException notAServer(String text) {
+    private static InvalidInputException notAServer(String text, String scheme) {
         return new InvalidInputException(
-                "not a server: " + text + " (give imaps://host[:port] or imap://host[:port])");
+                "not a server: %s (give %ss://host[:port] or %s://host[:port])"
+                        .formatted(text, scheme, scheme));
     }
 
     /** Adds Angus Mail's properties for TLS. */
@@ -93,6 +121,34 @@ public record RemoteServer(String host, int port, Security security, Trust trust
                 properties.setProperty(prefix + ".ssl.trust", "*");
                 properties.setProperty(prefix + ".ssl.checkserveridentity", "false");
             }
+        }
+    }
+
+    /** Begins TLS on an open connection to this server. */
+    Socket encrypt(Socket plain) throws IOException {
+        var socket = (SSLSocket) sockets().createSocket(plain, host, port, true);
+        if (!(trust instanceof Trust.AnyCertificate)) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setEndpointIdentificationAlgorithm("HTTPS");
+            socket.setSSLParameters(parameters);
+        }
+        socket.startHandshake();
+        return socket;
+    }
+
+    private SSLSocketFactory sockets() throws IOException {
+        try {
+            return switch (trust) {
+                case Trust.JavaAuthorities() -> SSLContext.getDefault().getSocketFactory();
+                case Trust.Certificates(Path file) -> context(file).getSocketFactory();
+                case Trust.AnyCertificate() -> {
+                    var any = new MailSSLSocketFactory();
+                    any.setTrustAllHosts(true);
+                    yield any;
+                }
+            };
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
         }
     }
 

@@ -51,7 +51,7 @@ class MessageBatchTest {
     @Test
     void failsIfTheUidValidityChanges() {
         assertThrows(
-                MessageBatch.ChangedException.class,
+                MessageFetch.ChangedException.class,
                 () -> read(Map.of("EXAMINE", "* OK [UIDVALIDITY 6] anew\n"), 100));
         assertEquals(List.of(), reports);
     }

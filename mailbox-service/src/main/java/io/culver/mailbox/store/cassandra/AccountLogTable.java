@@ -72,6 +72,13 @@ final class AccountLogTable {
             IF root_id = :previous_root AND checkpoint_seq = :previous_seq
                 AND floor_seq <= :floor AND status = 0
             """;
+    private static final String RESTART =
+            """
+            UPDATE account_log SET head_seq = :head, head_commit = :commit, head_hash = :hash,
+                checkpoint_seq = :head, root_id = :root, floor_seq = :floor, status = :next, entry = null
+            WHERE account_id = :account AND seq = 9223372036854775807
+            IF head_seq = :expected AND head_hash = :expected_hash AND status = :status
+            """;
     private static final String TRIM_IN_BATCH =
             """
             DELETE FROM account_log WHERE account_id = :account AND seq <= :floor
@@ -127,6 +134,7 @@ final class AccountLogTable {
     private final PreparedStatement moveHead;
     private final PreparedStatement entryInBatch;
     private final PreparedStatement moveCheckpoint;
+    private final PreparedStatement restart;
     private final PreparedStatement trimInBatch;
     private final PreparedStatement changeStatus;
     private final PreparedStatement deleteHead;
@@ -142,6 +150,7 @@ final class AccountLogTable {
         moveHead = client.prepare(MOVE_HEAD);
         entryInBatch = client.prepare(ENTRY_IN_BATCH);
         moveCheckpoint = client.prepare(MOVE_CHECKPOINT);
+        restart = client.prepare(RESTART);
         trimInBatch = client.prepare(TRIM_IN_BATCH);
         changeStatus = client.prepare(CHANGE_STATUS);
         deleteHead = client.prepare(DELETE_HEAD);
@@ -188,13 +197,7 @@ final class AccountLogTable {
         }
         BatchStatementBuilder batch = conditionalBatch(condition);
         for (Octets entry : commit.entries()) {
-            batch.addStatement(
-                    entryInBatch
-                            .bind()
-                            .setUuid("account", account.value())
-                            .setLong("seq", ++seq)
-                            .setUuid("commit", commit.id().value())
-                            .setByteBuffer("entry", entry.asReadOnlyBuffer()));
+            batch.addStatement(entry(account, ++seq, commit.id(), entry));
         }
         return client.conditionallyUnlessUnresponsive(batch.setTimeout(COMMIT_TIMEOUT).build());
     }
@@ -222,6 +225,42 @@ final class AccountLogTable {
         }
         return client.conditionally(
                 conditionalBatch(condition).addStatement(trim(account, floor.value())).build());
+    }
+
+    /** Replaces the head and all entries, atomically. */
+    CasOutcome restart(AccountId account, Head expected, Commit commit, Head next) {
+        BoundStatement condition =
+                restart.bind()
+                        .setUuid("account", account.value())
+                        .setLong("head", next.seq().value())
+                        .setUuid("commit", commit.id().value())
+                        .setUuid("hash", commit.hash().value())
+                        .setUuid("root", next.checkpoint().orElseThrow().root().value())
+                        .setLong("floor", next.floor().value())
+                        .setByte("next", next.status().number())
+                        .setLong("expected", expected.seq().value())
+                        .setUuid(
+                                "expected_hash", expected.hash().map(EntryHash::value).orElse(null))
+                        .setByte("status", expected.status().number());
+        return client.conditionally(
+                conditionalBatch(condition)
+                        .addStatement(trim(account, next.floor().value()))
+                        .addStatement(
+                                entry(
+                                        account,
+                                        next.seq().value(),
+                                        commit.id(),
+                                        commit.entries().getFirst()))
+                        .build());
+    }
+
+    private BoundStatement entry(AccountId account, long seq, CommitId commit, Octets entry) {
+        return entryInBatch
+                .bind()
+                .setUuid("account", account.value())
+                .setLong("seq", seq)
+                .setUuid("commit", commit.value())
+                .setByteBuffer("entry", entry.asReadOnlyBuffer());
     }
 
     private BoundStatement trim(AccountId account, long floor) {

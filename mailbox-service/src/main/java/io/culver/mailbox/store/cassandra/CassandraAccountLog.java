@@ -131,6 +131,18 @@ final class CassandraAccountLog implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        return switch (table.restart(account, expected, commit, next)) {
+            case APPLIED -> true;
+            case NOT_APPLIED ->
+                    next.isStill(
+                            table.head(account, LOCAL_SERIAL)
+                                    .orElseThrow(CassandraAccountLog::noSuchAccount));
+            case NOT_DONE, UNKNOWN -> throw CqlClient.unavailable();
+        };
+    }
+
+    @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
         switch (table.setStatus(account, expected, next)) {
             case APPLIED -> {}

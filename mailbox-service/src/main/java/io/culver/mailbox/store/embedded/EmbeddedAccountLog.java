@@ -159,6 +159,28 @@ final class EmbeddedAccountLog implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        return locks.locked(
+                account,
+                () -> {
+                    Head head = existing(account);
+                    if (!expected.isStill(head)) {
+                        return next.isStill(head);
+                    }
+                    byte[] key = key(account, next.seq().value());
+                    database.write(batch -> {
+                        batch.deleteRange(ColumnFamily.LOG, key(account, OUTLINE), key);
+                        batch.put(
+                                ColumnFamily.LOG,
+                                key,
+                                encode(commit.id(), commit.entries().getFirst()));
+                        putHead(batch, account, next);
+                    });
+                    return true;
+                });
+    }
+
+    @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
         locks.locked(
                 account,

@@ -58,6 +58,11 @@ public abstract class ForwardingLog implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        return log.restart(account, expected, commit, next);
+    }
+
+    @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
         log.setStatus(account, expected, next);
     }

@@ -63,6 +63,11 @@ final class MemoryAccountLog implements AccountLog {
     }
 
     @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        return log(account).restart(expected, commit, next);
+    }
+
+    @Override
     public void setStatus(AccountId account, Head.Status expected, Head.Status next) {
         log(account).setStatus(expected, next);
     }
@@ -139,6 +144,18 @@ final class MemoryAccountLog implements AccountLog {
             head = head.with(Optional.of(next), floor);
             entries.headMap(floor, true).clear();
             return true;
+        }
+
+        synchronized boolean restart(Head expected, Commit commit, Head next) {
+            if (expected.isStill(head)) {
+                entries.clear();
+                entries.put(
+                        next.seq(),
+                        new LogEntry(next.seq(), commit.id(), commit.entries().getFirst()));
+                outline = Optional.empty();
+                head = next;
+            }
+            return next.isStill(head);
         }
 
         synchronized void setStatus(Head.Status expected, Head.Status next) {

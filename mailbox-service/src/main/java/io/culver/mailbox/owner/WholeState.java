@@ -1,0 +1,156 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.codec.EntryCodec;
+import io.culver.mailbox.codec.Superseded;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.FollowingMark;
+import io.culver.mailbox.domain.NewContents;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.Commit;
+import io.culver.mailbox.store.CommitId;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.Actor;
+import io.culver.model.EmailId;
+import io.culver.model.EntryHash;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.OpId;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
+
+/**
+ * Replaces the state of an account by a checkpoint, above which its log begins anew. So the state
+ * can have numbers that no entries would give it. Each replacement is conditional on the one before
+ * it: of two callers, one fails.
+ */
+public final class WholeState {
+    private final AccountId account;
+    private final OwnerEnvironment environment;
+    private final Runnable evict;
+
+    /**
+     * @param evict drops the account from this node's memory
+     */
+    WholeState(AccountId account, OwnerEnvironment environment, Runnable evict) {
+        this.account = account;
+        this.environment = environment;
+        this.evict = evict;
+    }
+
+    /** A state, and the head of the log that it ends at. */
+    public record Stored(Head head, AccountState state) {}
+
+    /** Reads the account, whatever its status is. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public Stored read() {
+        Head head =
+                environment
+                        .log()
+                        .head(account)
+                        .orElseThrow(() ->
+                                new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        if (!head.isFollowing()) {
+            head.requireOpen();
+        }
+        CheckpointReader.Read read =
+                head.checkpoint()
+                        .map(new CheckpointReader(account, environment)::read)
+                        .orElse(CheckpointReader.Read.NOTHING);
+        AccountState state = read.state();
+        var log = new LogReader(account, environment.log());
+        while (head.seq().isAfter(state.seq())) {
+            for (LogReader.Step step : log.after(state.seq(), head)) {
+                state = step.seq().isAfter(head.seq()) ? state : step.applyTo(state);
+            }
+        }
+        return new Stored(head, state);
+    }
+
+    /** Whether a deleted account followed another server. A damaged one did not. */
+    boolean wasFollowing(Head closed) {
+        try {
+            return closed.checkpoint()
+                    .map(new CheckpointReader(account, environment)::root)
+                    .filter(it -> FollowingMark.follows(it.annotations()))
+                    .isPresent();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return false;
+        }
+    }
+
+    /**
+     * Stores a state in place of {@code before}. Fails with {@code CANNOT} if the account has
+     * changed since; with {@code LIMIT} if a node could not load it.
+     *
+     * @param state without remembered answers; its sequence number is not below that of {@code
+     *     before}
+     * @param status of the log from now on
+     */
+    public Stored replace(Stored before, AccountState state, Head.Status status) {
+        environment.largest().require(account, state.messageCount());
+        // Moves and retried calls need one entry. This one changes nothing.
+        var entry =
+                new Entry(
+                        new OpId(environment.newId()),
+                        new Request.SetQuota(state.quotaSettings()),
+                        environment.clock().instant(),
+                        new Actor.Owner(),
+                        new Change.QuotaChanged(state.quotaSettings()));
+        AccountState next = state.apply(entry, state.seq().next());
+        Octets stored =
+                EntryCodec.encode(new EntryCodec.Linked(entry, EntryHash.beginning(account), 0));
+        var commit = new Commit(new CommitId(environment.newId()), List.of(stored));
+        // Listed first: what appears later may be of the caller who replaces this state.
+        List<ObjectId> replaced = environment.snapshots().list(account);
+        var objects = new ObjectWriter(account, environment);
+        var nothingPast = new RetentionPlan(List.of(), List.of(), next.seq(), List.of());
+        InstalledCheckpoint written =
+                new CheckpointWriter(objects, InstalledCheckpoint.NOTHING)
+                        .write(
+                                next,
+                                Optional.of(commit.hash()),
+                                stored.size(),
+                                nothingPast,
+                                _ -> Superseded.NONE);
+        Head head = Head.restarted(commit, written.checkpoint().orElseThrow(), status);
+        if (!environment.log().restart(account, before.head(), commit, head)) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The account was changed meanwhile, such as by another import");
+        }
+        evict.run();
+        replaced.stream()
+                .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))
+                .forEach(some -> environment.snapshots().delete(account, some));
+        return new Stored(head, next);
+    }
+
+    /**
+     * Deletes the contents that a stored state does not name: expunged ones, and those of
+     * interrupted callers. Only for a state that {@link #replace} has returned: then earlier
+     * callers can store nothing more, and later ones use higher email ids.
+     */
+    public void deleteOtherContents(Stored stored) {
+        Roaring64Bitmap named = NewContents.of(stored.state());
+        LongStream.range(1, stored.state().nextEmail().value())
+                .filter(it -> !named.contains(it))
+                .mapToObj(EmailId::new)
+                .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                .forEach(some -> {
+                    environment.metrics().swept(environment.contents().delete(account, some));
+                    environment.contents().deleteWithoutMeta(account, some);
+                });
+    }
+}

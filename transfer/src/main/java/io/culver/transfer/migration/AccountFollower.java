@@ -1,0 +1,279 @@
+package io.culver.transfer.migration;
+
+import io.culver.model.AnnotationName;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import io.culver.model.Uidls;
+import io.culver.model.sieve.ScriptLanguage;
+import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.UserScripts;
+import io.culver.proto.AnnotationCodec;
+import io.culver.proto.NumberCodec;
+import io.culver.proto.UidlsCodec;
+import io.culver.proto.mailbox.v1.FollowRequest;
+import io.culver.proto.mailbox.v1.FollowResponse;
+import io.grpc.Channel;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** One run for one account: reads the other server, and passes on what the service asks for. */
+final class AccountFollower implements MigrationListener {
+    private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
+    private static final UidSet ALL = UidSet.of(new Uid(1), new Uid(Uid.MAX));
+
+    private final FollowSource source;
+    private final Migrations.Account account;
+    private final ScriptLanguage language;
+    private final MigrationListener listener;
+    private long leftOut;
+    private Optional<String> failure = Optional.empty();
+
+    AccountFollower(
+            FollowSource source,
+            Migrations.Account account,
+            ScriptLanguage language,
+            MigrationListener listener) {
+        this.source = source;
+        this.account = account;
+        this.language = language;
+        this.listener = listener;
+    }
+
+    /** How many messages, folders and other things could not be taken over, or differ. */
+    long leftOut() {
+        return leftOut;
+    }
+
+    /** Why the run ended early; what came before is stored. */
+    Optional<String> failure() {
+        return failure;
+    }
+
+    /**
+     * Runs it.
+     *
+     * @param opens whether it only compares, and opens the account if it is equal
+     * @throws IOException if the account cannot be read there; then nothing is changed here
+     */
+    FollowResponse.Result run(Channel service, boolean opens) throws IOException {
+        try (var remote = new RemoteMail(source.imapServer(), account.there(), FIRST_PAUSE, this);
+                var call = new FollowCall(service)) {
+            SourceLayout layout =
+                    remote.requestWithRetries(it -> {
+                        leftOut = 0; // of an attempt that was cut short
+                        return SourceLayout.read(
+                                it, account.there().user(), source.without(), this);
+                    });
+            var beginning = layout.beginning().toBuilder().setOpens(opens);
+            scripts()
+                    .ifPresent(it ->
+                            beginning
+                                    .setHasScripts(true)
+                                    .addAllAnnotations(AnnotationCodec.encodeChanges(it)));
+            // A folder that cannot be read now must not count as deleted.
+            var end = FollowRequest.End.newBuilder().setInterrupted(layout.isIncomplete());
+            FollowResponse begun = call.begin(account.here(), beginning.build());
+            try {
+                for (int position : begun.getFoldersList()) {
+                    copy(remote, call, position, layout);
+                }
+                uidls(remote, layout, UidlsCodec.decode(begun.getUidls()))
+                        .map(UidlsCodec::encode)
+                        .ifPresent(end::setUidls);
+            } catch (IOException e) {
+                failure = Optional.of(String.valueOf(e.getMessage()));
+                end.setInterrupted(true);
+            }
+            FollowResponse.Result result = call.end(end.setIncomplete(leftOut > 0).build());
+            for (String problem : result.getProblemsList()) {
+                leftOut++;
+                listener.note(opens ? "differs" : "left out", problem);
+            }
+            return result;
+        }
+    }
+
+    private void copy(RemoteMail remote, FollowCall call, int position, SourceLayout layout)
+            throws IOException {
+        String name = layout.names().get(position);
+        FollowRequest.Folder folder = layout.beginning().getFolders(position);
+        long validity = Integer.toUnsignedLong(folder.getUidValidity());
+        long before = leftOut;
+        List<RemoteMessage> messages;
+        Set<String> flags = new TreeSet<>();
+        try {
+            messages =
+                    folder.getMessages() == 0
+                            ? List.of()
+                            : remote.requestWithRetries(it -> list(it, name, folder, flags::add));
+        } catch (ServerRefusedException e) {
+            leftOut(name, reason(e));
+            return;
+        }
+        flags.forEach(it -> leftOut(name + ", the flag " + it, "it cannot be stored"));
+        UidSet uids = call.list(position, messages);
+        List<RemoteMessage> wanted =
+                messages.stream().filter(it -> uids.contains(it.uid())).toList();
+        found(wanted.stream().mapToLong(RemoteMessage::size).sum());
+        try {
+            for (List<RemoteMessage> some : FolderMigration.batches(wanted)) {
+                new MessageFetch(remote, name, validity, some, this)
+                        .fetchAll((_, it) -> call.send(it.uid(), it.content().orElseThrow()));
+            }
+            if (!wanted.isEmpty()
+                    && remote.requestWithRetries(it -> it.status(name)).uidvalidity != validity) {
+                throw new MessageFetch.ChangedException();
+            }
+        } catch (ServerRefusedException e) {
+            leftOut(name, reason(e));
+            call.endFolder(true, true);
+            return;
+        } catch (IOException e) {
+            call.endFolder(false, true);
+            throw e;
+        }
+        call.endFolder(false, leftOut > before);
+    }
+
+    private static String reason(ServerRefusedException e) {
+        return e instanceof MessageFetch.ChangedException
+                ? "it was deleted or got a new UIDVALIDITY during the copy"
+                : String.valueOf(e.getMessage());
+    }
+
+    private static List<RemoteMessage> list(
+            RemoteConnection connection,
+            String name,
+            FollowRequest.Folder folder,
+            Consumer<String> invalidFlags)
+            throws IOException {
+        if (connection.examine(name) != Integer.toUnsignedLong(folder.getUidValidity())) {
+            throw new MessageFetch.ChangedException();
+        }
+        String items =
+                "(UID FLAGS INTERNALDATE RFC822.SIZE"
+                        + (folder.getHighestModSeq() > 0 ? " MODSEQ" : "")
+                        + (connection.hasCapability("SAVEDATE") ? " SAVEDATE)" : ")");
+        List<RemoteMessage> all = new ArrayList<>();
+        connection.fetch(ALL, items, all::add, invalidFlags);
+        all.removeIf(it -> it.size() == 0 && it.date().isEmpty()); // unsolicited, about flags
+        all.sort(Comparator.comparingLong(it -> it.numbers().position()));
+        for (int i = 1; i < all.size(); i++) {
+            if (all.get(i).uid().compareTo(all.get(i - 1).uid()) <= 0) {
+                throw new ServerRefusedException(
+                        "its UIDs do not ascend: %d follows %d"
+                                .formatted(all.get(i).uid().value(), all.get(i - 1).uid().value()));
+            }
+        }
+        return all;
+    }
+
+    private Optional<Uidls> uidls(RemoteMail remote, SourceLayout layout, Uidls stored) {
+        Optional<RemoteServer> server = source.pop3Server();
+        Optional<FollowRequest.Folder> inbox =
+                layout.beginning().getFoldersList().stream()
+                        .filter(it -> it.getName().equals("INBOX"))
+                        .findFirst();
+        try {
+            return server.isEmpty() || inbox.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            new RemoteUidls(remote, this)
+                                    .read(
+                                            server.get(),
+                                            account.there(),
+                                            NumberCodec.uidValidity(inbox.get().getUidValidity()),
+                                            stored));
+        } catch (IOException e) {
+            leftOut("the UIDLs of " + source.pop3(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** The annotations with all scripts; absent if those here stay. */
+    private Optional<Map<AnnotationName, Optional<Octets>>> scripts() {
+        if (source.scripts().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Optional<RemoteServer> server = source.scriptServer();
+            Path home = server.isPresent() ? Path.of("") : source.home(account.there().user());
+            if (server.isEmpty() && !Files.isDirectory(home)) {
+                throw new IOException(home + " is no directory");
+            }
+            return Optional.of(
+                    annotations(
+                            server.isPresent()
+                                    ? RemoteScripts.fromServer(server.get(), account.there())
+                                    : RemoteScripts.fromHome(home)));
+        } catch (IOException e) {
+            leftOut("the scripts of " + source.scripts(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** A script with an error is kept, so that its user can mend it, but filters no mail. */
+    private Map<AnnotationName, Optional<Octets>> annotations(List<RemoteScripts.Script> scripts) {
+        Map<AnnotationName, Octets> all = new HashMap<>();
+        for (RemoteScripts.Script it : scripts) {
+            String where = "the script " + it.name();
+            try {
+                var name = new ScriptName(it.name());
+                UserScripts.of(all)
+                        .put(name, it.text())
+                        .forEach((key, value) -> all.put(key, value.orElseThrow()));
+                Optional<String> error = language.error(it.text());
+                if (it.isActive() && error.isEmpty()) {
+                    UserScripts.of(all)
+                            .activate(name)
+                            .forEach((key, value) -> all.put(key, value.orElseThrow()));
+                } else if (it.isActive()) {
+                    leftOut(
+                            where,
+                            "it is active there, but cannot be here: " + error.orElseThrow());
+                } else {
+                    error.ifPresent(text -> note(where, text));
+                }
+            } catch (MailException | IllegalArgumentException e) {
+                leftOut(where, String.valueOf(e.getMessage()));
+            }
+        }
+        return all.entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, it -> Optional.of(it.getValue())));
+    }
+
+    @Override
+    public void leftOut(String where, String reason) {
+        leftOut++;
+        listener.leftOut(where, reason);
+    }
+
+    @Override
+    public void note(String where, String what) {
+        listener.note(where, what);
+    }
+
+    @Override
+    public void found(long octets) {
+        listener.found(octets);
+    }
+
+    @Override
+    public void fetched(long octets) {
+        listener.fetched(octets);
+    }
+}

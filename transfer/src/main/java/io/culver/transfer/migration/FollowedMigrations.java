@@ -1,0 +1,202 @@
+package io.culver.transfer.migration;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.MailboxStatus;
+import io.culver.model.sieve.ScriptLanguage;
+import io.culver.proto.MailboxCodec;
+import io.culver.proto.client.ServiceCalls;
+import io.culver.proto.mailbox.v1.FollowRequest;
+import io.culver.proto.mailbox.v1.FollowResponse;
+import io.culver.proto.mailbox.v1.FollowingGrpc;
+import io.culver.proto.mailbox.v1.OpenAccountRequest;
+import io.culver.transfer.InvalidInputException;
+import io.culver.transfer.grpc.ServiceConnection;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Imports accounts with their UIDs, several at the same time, and opens them. */
+public final class FollowedMigrations {
+    private static final Logger log = LoggerFactory.getLogger(FollowedMigrations.class);
+
+    private final ServiceConnection client;
+    private final Path records;
+    private final ScriptLanguage language;
+    private final Migrations.Listener listener;
+
+    /**
+     * @param records the directory in which the sources are recorded
+     */
+    public FollowedMigrations(
+            ServiceConnection client,
+            Path records,
+            ScriptLanguage language,
+            Migrations.Listener listener) {
+        this.client = client;
+        this.records = records;
+        this.language = language;
+        this.listener = listener;
+    }
+
+    /** Is notified of each account that was to be opened, by several threads at once. */
+    public interface Openings {
+        void opened(LoginName account, Map<MailboxName, MailboxStatus> mailboxes);
+
+        void refused(LoginName account, String reason);
+    }
+
+    /** Makes the accounts equal to their sources, and returns whether all of them are. */
+    public boolean follow(FollowSource source, List<Migrations.Account> accounts, int atOnce) {
+        if (accounts.stream().map(Migrations.Account::here).distinct().count() < accounts.size()) {
+            throw new InvalidInputException(
+                    "an account is listed twice: it can keep the UIDs of one user only");
+        }
+        Set<Migrations.Account> refused = ConcurrentHashMap.newKeySet();
+        var _ = Migrations.inParallel(accounts, atOnce, it -> close(source, it) || refused.add(it));
+        return Migrations.inParallel(
+                accounts, atOnce, it -> !refused.contains(it) && follow(source, it));
+    }
+
+    /** Comes before all copying, so that an interrupted import leaves no account empty and open. */
+    private boolean close(FollowSource source, Migrations.Account account) {
+        try {
+            Path directory = Migrations.directory(records, client.findAccount(account.here()));
+            if (!FollowSource.isRecorded(directory)) {
+                try (var call = new FollowCall(client.channel())) {
+                    var _ =
+                            call.begin(
+                                    account.here(), FollowRequest.Beginning.getDefaultInstance());
+                    var _ = call.end(FollowRequest.End.newBuilder().setInterrupted(true).build());
+                }
+                source.record(directory, account);
+            }
+            return true;
+        } catch (IOException | RuntimeException e) {
+            listener.ended(
+                    account,
+                    new AccountMigration.Report(0, 0, 0, 0, 0, 0),
+                    Optional.of(reason(account.here(), e)));
+            return false;
+        }
+    }
+
+    private boolean follow(FollowSource source, Migrations.Account account) {
+        var follower = new AccountFollower(source, account, language, listener.listenTo(account));
+        FollowResponse.Result result = FollowResponse.Result.getDefaultInstance();
+        Optional<String> failure;
+        try {
+            Path directory = Migrations.directory(records, client.findAccount(account.here()));
+            result = follower.run(client.channel(), false);
+            source.record(directory, account);
+            failure = follower.failure();
+        } catch (IOException | RuntimeException e) {
+            failure = Optional.of(reason(account.here(), e));
+        }
+        listener.ended(
+                account,
+                new AccountMigration.Report(
+                        result.getAdded(),
+                        result.getOctets(),
+                        result.getKnown(),
+                        result.getChanged(),
+                        result.getRemoved(),
+                        follower.leftOut()),
+                failure);
+        return failure.isEmpty() && follower.leftOut() == 0;
+    }
+
+    private static String reason(LoginName account, Exception e) {
+        if (e instanceof IOException
+                || e instanceof MailException
+                || e instanceof InvalidInputException) {
+            return String.valueOf(e.getMessage());
+        }
+        log.atError().setCause(e).addKeyValue("account", account).log("Command failed");
+        return e.toString();
+    }
+
+    /** The accounts whose sources are recorded, by their names at that time. */
+    public List<LoginName> recorded() throws IOException {
+        List<LoginName> all = new ArrayList<>();
+        try (Stream<Path> directories =
+                Files.isDirectory(records) ? Files.list(records) : Stream.of()) {
+            for (Path directory : directories.toList()) {
+                FollowSource.read(directory).ifPresent(it -> all.add(it.account().here()));
+            }
+        }
+        all.sort(Comparator.comparing(LoginName::value));
+        return all;
+    }
+
+    /**
+     * Opens the accounts that are equal to their sources, and returns whether all are open.
+     *
+     * @param isUnchecked whether they are opened as they are
+     */
+    public boolean open(List<LoginName> accounts, boolean isUnchecked, int atOnce, Openings out) {
+        return Migrations.inParallel(
+                accounts.stream().distinct().toList(),
+                atOnce,
+                account -> {
+                    try {
+                        AccountId id = client.findAccount(account);
+                        List<FollowResponse.Opened> opened =
+                                isUnchecked ? openAsItIs(account) : openIfEqual(account, id);
+                        Migrations.deleteRecords(records, id);
+                        Map<MailboxName, MailboxStatus> mailboxes = new TreeMap<>();
+                        opened.forEach(it ->
+                                mailboxes.put(
+                                        new MailboxName(it.getName()),
+                                        MailboxCodec.decode(it.getStatus())));
+                        out.opened(account, mailboxes);
+                        return true;
+                    } catch (IOException | RuntimeException e) {
+                        out.refused(account, reason(account, e));
+                        return false;
+                    }
+                });
+    }
+
+    private List<FollowResponse.Opened> openAsItIs(LoginName account) {
+        var request = OpenAccountRequest.newBuilder().setLogin(account.value()).build();
+        return ServiceCalls.change(() ->
+                        FollowingGrpc.newBlockingStub(client.channel())
+                                .withDeadlineAfter(ServiceCalls.UPLOAD)
+                                .openAccount(request))
+                .getOpenedList();
+    }
+
+    private List<FollowResponse.Opened> openIfEqual(LoginName name, AccountId id)
+            throws IOException {
+        FollowSource.Recorded recorded =
+                FollowSource.read(Migrations.directory(records, id))
+                        .orElseThrow(() ->
+                                new InvalidInputException(
+                                        "it is open, or it was not imported with --keep-uids and this data directory"));
+        var account = new Migrations.Account(recorded.account().there(), name);
+        var follower =
+                new AccountFollower(
+                        recorded.source(), account, language, listener.listenTo(account));
+        List<FollowResponse.Opened> opened = follower.run(client.channel(), true).getOpenedList();
+        if (opened.isEmpty()) {
+            throw new InvalidInputException(
+                    follower.failure()
+                            .orElse("it is not equal to its source: run the import again"));
+        }
+        return opened;
+    }
+}

@@ -1,0 +1,214 @@
+package io.culver.transfer.migration;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.model.Rights;
+import io.culver.model.SpecialUse;
+import io.culver.model.Uid;
+import io.culver.proto.AnnotationCodec;
+import io.culver.proto.MailboxCodec;
+import io.culver.proto.QuotaCodec;
+import io.culver.proto.mailbox.v1.FollowRequest;
+import jakarta.mail.Quota;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.eclipse.angus.mail.imap.ACL;
+import org.eclipse.angus.mail.imap.protocol.ListInfo;
+import org.eclipse.angus.mail.imap.protocol.Status;
+
+/**
+ * What an account has at another server, apart from its messages.
+ *
+ * @param names those of the folders there, in the order of the beginning
+ * @param beginning without the scripts
+ * @param isIncomplete whether the server has refused a folder
+ */
+record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boolean isIncomplete) {
+    private static final String INBOX = "INBOX";
+
+    /** Reads it; a folder that cannot be taken over is left out. */
+    static SourceLayout read(
+            RemoteConnection connection,
+            String user,
+            Set<String> without,
+            MigrationListener listener)
+            throws IOException {
+        List<ListInfo> listed = connection.list(RemoteFolders.listCommand(connection));
+        RemoteNamespace namespace = RemoteNamespace.of(connection, listed);
+        NameForm form = form(connection, listed, namespace);
+        Map<MailboxName, ListInfo> folders = new TreeMap<>();
+        for (ListInfo it : listed) {
+            if (RemoteFolders.canOpen(it)
+                    && namespace.own(it.name).isPresent()
+                    && !without.contains(it.name)) {
+                name(it.name, form, listener)
+                        .map(name -> folders.putIfAbsent(name, it))
+                        .filter(other -> !other.name.equals(it.name))
+                        .ifPresent(other ->
+                                listener.leftOut(
+                                        it.name, "would have the same name as " + other.name));
+            }
+        }
+        var beginning =
+                FollowRequest.Beginning.newBuilder()
+                        .addAllAnnotations(AnnotationCodec.encodeChanges(form.annotations()))
+                        .addAllQuota(QuotaCodec.encode(quota(connection)));
+        List<String> names = new ArrayList<>();
+        Set<SpecialUse> uses = new HashSet<>();
+        for (Map.Entry<MailboxName, ListInfo> it : folders.entrySet()) {
+            String name = it.getValue().name;
+            Optional<SpecialUse> use =
+                    RemoteFolders.use(it.getValue()).filter(_ -> !it.getKey().isInbox());
+            if (use.isPresent() && !uses.add(use.get())) {
+                listener.note(name, "another folder has the special use " + use.get().attribute());
+                use = Optional.empty();
+            }
+            try {
+                beginning.addFolders(
+                        status(connection, name)
+                                .setName(it.getKey().value())
+                                .setUse(MailboxCodec.encode(use))
+                                .addAllRights(rights(connection, name, user, listener)));
+                names.add(name);
+            } catch (ServerRefusedException e) {
+                listener.leftOut(name, "the server refuses: " + e.getMessage());
+            }
+        }
+        for (String name : new TreeSet<>(RemoteFolders.subscribed(connection, listed))) {
+            subscription(name, namespace, form, listener)
+                    .ifPresent(it -> beginning.addSubscriptions(it.value()));
+        }
+        return new SourceLayout(names, beginning.build(), names.size() < folders.size());
+    }
+
+    private static NameForm form(
+            RemoteConnection connection, List<ListInfo> listed, RemoteNamespace namespace)
+            throws ServerRefusedException {
+        ListInfo inbox =
+                listed.stream()
+                        .filter(it -> it.name.equalsIgnoreCase(INBOX))
+                        .findFirst()
+                        .orElseThrow(() -> new ServerRefusedException("the server lists no INBOX"));
+        try {
+            NameForm form = NameForm.of(inbox.separator, namespace.ownPrefix());
+            return connection.hasCapability("UTF8=ACCEPT") ? form : form.withoutUtf8();
+        } catch (IllegalArgumentException e) {
+            throw new ServerRefusedException(
+                    "Culver cannot show names as the server does: " + e.getMessage());
+        }
+    }
+
+    private static Optional<MailboxName> name(
+            String there, NameForm form, MigrationListener listener) {
+        try {
+            MailboxName name = form.toStored(there);
+            if ((name.value() + "/").startsWith("Other Users/")) {
+                throw new IllegalArgumentException("this name is for the mailboxes of others");
+            }
+            if (!name.isInbox() && !form.toShown(name).equals(there)) {
+                listener.note(there, "is spelled otherwise here, so programs load it anew");
+            }
+            return Optional.of(name);
+        } catch (IllegalArgumentException e) {
+            listener.leftOut(there, String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<MailboxName> subscription(
+            String there, RemoteNamespace namespace, NameForm form, MigrationListener listener) {
+        try {
+            return Optional.of(
+                    form.toStored(
+                            namespace
+                                    .own(there)
+                                    .map(_ -> there)
+                                    .orElseThrow(() ->
+                                            new IllegalArgumentException(
+                                                    "it belongs to another user"))));
+        } catch (IllegalArgumentException e) {
+            listener.note(there, "its subscription is not kept: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static FollowRequest.Folder.Builder status(RemoteConnection connection, String name)
+            throws IOException {
+        Status status = connection.status(name);
+        if (status.uidvalidity < 1
+                || status.uidvalidity > Uid.MAX
+                || status.uidnext > Uid.MAX
+                || status.total < 0) {
+            throw new ServerRefusedException("it reports an invalid status");
+        }
+        return FollowRequest.Folder.newBuilder()
+                .setUidValidity((int) status.uidvalidity)
+                .setUidNext((int) Math.max(0, status.uidnext))
+                .setHighestModSeq(Math.max(0, status.getItem("HIGHESTMODSEQ")))
+                .setMessages(status.total);
+    }
+
+    /** Leaves out the owner, and those who may only post: Cyrus gives that right to anyone. */
+    private static List<FollowRequest.Rights> rights(
+            RemoteConnection connection, String folder, String user, MigrationListener listener)
+            throws IOException {
+        List<FollowRequest.Rights> all = new ArrayList<>();
+        for (ACL it : connection.acl(folder)) {
+            String sign = it.getName().startsWith("-") ? "-" : "";
+            String who =
+                    it.getName()
+                            .substring(sign.length())
+                            .replaceFirst("^group:", "\\$")
+                            .replaceFirst("^authenticated$", "anyone");
+            String letters = it.getRights().toString().replaceAll("[^lrswipkxteacd]", "");
+            if (!who.equals("owner") && !who.equalsIgnoreCase(user) && !letters.matches("p?")) {
+                try {
+                    all.add(
+                            FollowRequest.Rights.newBuilder()
+                                    .setIdentifier(sign + new LoginName(who).value())
+                                    .setRights(Rights.parse(letters).toString())
+                                    .build());
+                } catch (IllegalArgumentException e) {
+                    listener.leftOut(
+                            folder + ", the rights of " + who, String.valueOf(e.getMessage()));
+                }
+            }
+        }
+        return all;
+    }
+
+    /** A server without QUOTA says nothing about the limits. RFC 9208 §5 */
+    private static Map<QuotaResource, QuotaSetting> quota(RemoteConnection connection)
+            throws IOException {
+        Map<QuotaResource, QuotaSetting> settings = new HashMap<>();
+        if (connection.hasCapability("QUOTA")) {
+            List<Quota.Resource> limits = connection.limits();
+            for (QuotaResource resource : List.of(QuotaResource.STORAGE, QuotaResource.MESSAGE)) {
+                long unit = resource == QuotaResource.STORAGE ? 1024 : 1;
+                settings.put(
+                        resource,
+                        limits.stream()
+                                .filter(it ->
+                                        it.name.equalsIgnoreCase(resource.name())
+                                                && it.limit >= 0
+                                                && it.limit <= Long.MAX_VALUE / unit)
+                                .map(it -> it.limit * unit)
+                                .min(Long::compare)
+                                .<QuotaSetting>map(QuotaSetting.AtMost::new)
+                                .orElseGet(QuotaSetting.Standard::new));
+            }
+        }
+        return settings;
+    }
+}
