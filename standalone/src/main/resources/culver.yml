@@ -48,6 +48,23 @@ culver:
     # connections divided by the rate: 200 for 10,000.
     drain-seconds: 10
 
+  # How mail programs and Sieve scripts name mailboxes. Give all front ends and LMTP servers the same values.
+  # An account can have its own separator, prefix and utf8: see the command "account names".
+  names:
+    # Between the levels of a name: "/" or ".".
+    separator: "/"
+    # Before all of a user's mailboxes but INBOX: empty, or one level with the separator, such as "INBOX.".
+    prefix: ""
+    # Whether to offer UTF8=ACCEPT and IMAP4rev2. After a move from a server without them, Thunderbird would
+    # load all folders anew whose names are not ASCII.
+    utf8: true
+    # The level above the mailboxes of other users. Cyrus calls it "user".
+    other-users: Other Users
+    # The level above the mailboxes of accounts that belong to nobody.
+    shared: Shared
+    # Whether another user's INBOX is a level below their name. With false it is that name, as in Cyrus.
+    explicit-inbox: true
+
   lmtp:
     # Whether a process with all roles takes mail from an MTA, such as Postfix. The role lmtp always does.
     enabled: false

@@ -51,7 +51,7 @@ globalThis.session = {
         const known = Cc['@mozilla.org/security/x509certdb;1'].getService(Ci.nsIX509CertDB);
         const trusted = Cc['@mozilla.org/security/certoverride;1'].getService(Ci.nsICertOverrideService);
         const shown = known.constructX509FromBase64(certificate.replace(/-----.*-----|\s/g, ''));
-        trusted.rememberValidityOverride(host, port, {}, shown, true);
+        trusted.rememberValidityOverride(host, port, {}, shown, false);
         server = MailServices.accounts.createIncomingServer(user, host, 'imap');
         server.port = port;
         server.socketType = Ci.nsMsgSocketType.SSL;
@@ -66,6 +66,32 @@ globalThis.session = {
         account.incomingServer = server;
         server.performExpand(window.msgWindow);
     },
+
+    /** Uses the account of an earlier start. */
+    resume(password) {
+        server = MailServices.accounts.allServers.find(it => it.type === 'imap');
+        server.password = password;
+        server.performExpand(window.msgWindow);
+    },
+
+    /** The paths of all folders. */
+    folders() {
+        const path = it => (it.parent.isServer ? it.name : `${path(it.parent)}/${it.name}`);
+        return server.rootFolder.descendants.map(path).sort();
+    },
+
+    /** Looks for new messages in a folder, and returns how many it has then. */
+    update: path => new Promise(resolve => {
+        const updated = folder(path).QueryInterface(Ci.nsIMsgImapMailFolder);
+        const OnStopRunningUrl = () => resolve(updated.getTotalMessages(false));
+        updated.updateFolderWithListener(window.msgWindow, { OnStartRunningUrl() {}, OnStopRunningUrl });
+    }),
+
+    /** Lists the folders of the server again, as expanding the account does. */
+    discover: () => new Promise(resolve => {
+        const listener = { OnStartRunningUrl() {}, OnStopRunningUrl: () => resolve() };
+        MailServices.imap.discoverAllFolders(server.rootFolder, listener, window.msgWindow);
+    }),
 
     /** Enters a name on the page of the identity provider. Returns false until it is loaded. */
     enterName(name) {

@@ -103,7 +103,7 @@ final class Extensions {
                 new MoveExtension(),
                 new MultiappendExtension(),
                 new MultisearchExtension(),
-                new NamespaceExtension(),
+                new NamespaceExtension(config.names()),
                 new NotifyExtension(),
                 new OauthExtension(config.login()),
                 new ObjectIdExtension(),

@@ -7,6 +7,7 @@ import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.protocol.LoginConfig;
+import io.culver.model.NameForm;
 import io.culver.model.Network;
 import java.net.InetAddress;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.OptionalInt;
  *     §4
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
  * @param drain how fast clients are disconnected when the front end stops
+ * @param names the form of mailbox names for accounts without their own
  */
 public record ImapConfig(
         InetAddress bindAddress,
@@ -42,7 +44,8 @@ public record ImapConfig(
         Timeouts timeouts,
         UploadConfig uploads,
         MessageLimitConfig messageLimits,
-        DrainConfig drain) {
+        DrainConfig drain,
+        NameForm names) {
 
     public ImapConfig {
         balancers = List.copyOf(balancers);
@@ -52,5 +55,58 @@ public record ImapConfig(
         if (tlsPort.isPresent() && certificate.isEmpty()) {
             throw new IllegalArgumentException("a TLS port needs a certificate");
         }
+    }
+
+    /** With the standard form of mailbox names. */
+    public ImapConfig(
+            InetAddress bindAddress,
+            OptionalInt port,
+            OptionalInt tlsPort,
+            Optional<TlsFiles> certificate,
+            boolean insecureLogin,
+            boolean unauthenticate,
+            boolean i18nLevel,
+            LoginConfig login,
+            List<Network> balancers,
+            AdmissionConfig admission,
+            Timeouts timeouts,
+            UploadConfig uploads,
+            MessageLimitConfig messageLimits,
+            DrainConfig drain) {
+        this(
+                bindAddress,
+                port,
+                tlsPort,
+                certificate,
+                insecureLogin,
+                unauthenticate,
+                i18nLevel,
+                login,
+                balancers,
+                admission,
+                timeouts,
+                uploads,
+                messageLimits,
+                drain,
+                NameForm.STANDARD);
+    }
+
+    public ImapConfig with(NameForm other) {
+        return new ImapConfig(
+                bindAddress,
+                port,
+                tlsPort,
+                certificate,
+                insecureLogin,
+                unauthenticate,
+                i18nLevel,
+                login,
+                balancers,
+                admission,
+                timeouts,
+                uploads,
+                messageLimits,
+                drain,
+                other);
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.lmtp;
 
 import io.culver.model.DataSize;
+import io.culver.model.NameForm;
 import io.culver.model.Network;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param socket a Unix socket on which it listens, too
  * @param hostName the server's name in replies and trace fields
  * @param maxMessage the largest message that it accepts
+ * @param names the form of mailbox names in the scripts of accounts without their own
  * @param directory an existing directory for messages that do not fit in memory
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
  * @param proxies networks whose clients may report other clients by XCLIENT
@@ -24,6 +26,7 @@ public record LmtpConfig(
         Optional<Path> socket,
         String hostName,
         DataSize maxMessage,
+        NameForm names,
         Path directory,
         List<Network> balancers,
         List<Network> proxies,

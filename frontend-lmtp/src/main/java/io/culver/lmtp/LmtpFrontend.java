@@ -57,7 +57,7 @@ public final class LmtpFrontend implements AutoCloseable {
                         new SplittableRandom(clock.millis()),
                         meters.counter("lmtp_call_retries_total")::increment);
         var calls = new Calls(ids, backoff);
-        var store = new GrpcMailStore(services, calls);
+        var store = new GrpcMailStore(services, calls, config.names());
         outbox = new Outbox(relay, meters);
         filter = new SieveFilter(store, outbox, clock);
         deliveries = new Deliveries(store, filter, config.rejectsOverQuota(), meters);

@@ -16,6 +16,7 @@ import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.DataSize;
 import io.culver.model.LoginName;
+import io.culver.model.NameForm;
 import io.culver.model.Network;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
@@ -96,6 +97,10 @@ final class DeliveryHost implements AutoCloseable {
     }
 
     DeliveryHost(Path directory, boolean rejectsOverQuota) throws IOException {
+        this(directory, rejectsOverQuota, NameForm.STANDARD);
+    }
+
+    DeliveryHost(Path directory, boolean rejectsOverQuota, NameForm names) throws IOException {
         incoming = PrivateFiles.createDirectories(directory.resolve("incoming"));
         socket = directory.resolve("lmtp");
         service =
@@ -121,6 +126,7 @@ final class DeliveryHost implements AutoCloseable {
                                 Optional.of(socket),
                                 "mail.example.org",
                                 new DataSize(MESSAGE),
+                                names,
                                 incoming,
                                 List.of(),
                                 List.of(Network.ofClient(InetAddress.getLoopbackAddress())),
@@ -180,7 +186,8 @@ final class DeliveryHost implements AutoCloseable {
                 Nodes.one(channel),
                 new Calls(
                         () -> new OpId(UUID.randomUUID()),
-                        new Backoff(Backoff::park, new Random(1), () -> {})));
+                        new Backoff(Backoff::park, new Random(1), () -> {})),
+                NameForm.STANDARD);
     }
 
     /** Gives an account its only Sieve script, which is active. */
@@ -191,6 +198,10 @@ final class DeliveryHost implements AutoCloseable {
         changes.putAll(
                 new UserScripts(new TreeMap<>(Map.of(name, text)), Optional.empty())
                         .activate(name));
+        annotate(login, changes);
+    }
+
+    void annotate(String login, Map<AnnotationName, Optional<Octets>> changes) {
         var _ =
                 mailboxes()
                         .setMetadata(

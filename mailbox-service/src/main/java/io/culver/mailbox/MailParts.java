@@ -137,14 +137,16 @@ final class MailParts {
     }
 
     List<BindableService> forOperators(DialogueFollowers dialogues) {
+        var settings = new MailSettings(accounts, owners, node.random());
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, dialogues, objects),
+                        new Services(
+                                accounts, settings, revokedLogins, restoreMail, dialogues, objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,
-                        new MailSettings(accounts, owners, node.random()),
+                        settings,
                         new VerifyAccount(owners, store, damages),
                         restoreMail,
                         new AccountHistory(owners, groups),

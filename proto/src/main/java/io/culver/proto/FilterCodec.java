@@ -1,7 +1,9 @@
 package io.culver.proto;
 
+import io.culver.model.NameForm;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.proto.mailbox.v1.AccountFilter;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -13,6 +15,7 @@ public final class FilterCodec {
         var message =
                 AccountFilter.newBuilder()
                         .setScript(account.script())
+                        .setNameForm(account.nameForm().map(NameForm::text).orElse(""))
                         .setMailbox(account.mailbox().value())
                         .addAllSeen(account.seen());
         account.included()
@@ -30,6 +33,7 @@ public final class FilterCodec {
                                         AccountFilter.Script::getName,
                                         AccountFilter.Script::getText)),
                 message.getMailboxesList().stream().map(MailboxCodec::decode).toList(),
+                Optional.of(message.getNameForm()).filter(it -> !it.isEmpty()).map(NameForm::parse),
                 NameCodec.mailboxName(message.getMailbox()),
                 Set.copyOf(message.getSeenList()));
     }

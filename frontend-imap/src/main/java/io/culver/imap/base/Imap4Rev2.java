@@ -11,7 +11,7 @@ import io.culver.imap.protocol.Grammar;
 public final class Imap4Rev2 implements Extension {
     @Override
     public void extend(Grammar grammar) {
-        grammar.capability("IMAP4rev2")
+        grammar.capability("IMAP4rev2", Enableable.IMAP4REV2::isOffered)
                 .enable(Enableable.IMAP4REV2)
                 .capability("SASL-IR") // RFC 4959
                 .capability("UIDPLUS") // RFC 4315

@@ -1,5 +1,6 @@
 package io.culver.imap.base;
 
+import io.culver.imap.base.MailboxTree.Node;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.ListReturnOption;
 import io.culver.imap.protocol.Registry;
@@ -10,7 +11,6 @@ import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
-import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,25 +42,26 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
             out.send(ListResponse.separator("LIST"));
             return Reply.ok("LIST completed");
         }
-        var tree = new MailboxTree(state.account().mailboxes());
+        var tree = MailboxTree.of(state);
+        char separator = state.session().names().separator();
         List<BiConsumer<ListedMailbox, Responder>> extensions =
                 request.extensionOptions().stream().map(option -> option.begin(state)).toList();
         ListRequest.Selection selection = request.selection();
         boolean isRecursive = selection.isRecursive() && selection.isSubscribed();
-        Set<MailboxName> parents = isRecursive ? tree.ancestors(selection::isMetBy) : Set.of();
-        Set<MailboxName> parentsOfUnlisted =
-                isRecursive ? tree.ancestors(it -> isUnlisted(it, request)) : Set.of();
-        for (ListedMailbox mailbox : tree.mailboxes()) {
-            MailboxName name = mailbox.name();
-            if (request.matches(name)
+        Set<String> parents = isRecursive ? tree.ancestors(selection::isMetBy) : Set.of();
+        Set<String> parentsOfUnlisted =
+                isRecursive ? tree.ancestors(it -> isUnlisted(it, request, separator)) : Set.of();
+        for (Node mailbox : tree.nodes()) {
+            String name = mailbox.name();
+            if (request.matches(name, separator)
                     && (selection.isMetBy(mailbox)
                             || parentsOfUnlisted.contains(name)
                             || (selection.includesMissingParents()
                                     && tree.isMissingParent(mailbox)))) {
                 List<String> attributes = attributes(mailbox, tree, request, state.session());
                 out.send(ListResponse.of("LIST", attributes, name, parents.contains(name)));
-                if (mailbox.id().isPresent()) {
-                    extensions.forEach(each -> each.accept(mailbox, out));
+                if (mailbox.exists()) {
+                    extensions.forEach(each -> each.accept(mailbox.listed().orElseThrow(), out));
                 }
             }
         }
@@ -71,21 +72,21 @@ final class ListCommand implements Command.Authenticated<ListRequest> {
      * Whether the mailbox meets the selection options but matches no pattern: RECURSIVEMATCH then
      * lists the parents that do match. RFC 5258 §3.3
      */
-    private static boolean isUnlisted(ListedMailbox mailbox, ListRequest request) {
-        return request.selection().isMetBy(mailbox) && !request.matches(mailbox.name());
+    private static boolean isUnlisted(Node mailbox, ListRequest request, char separator) {
+        return request.selection().isMetBy(mailbox) && !request.matches(mailbox.name(), separator);
     }
 
     private static List<String> attributes(
-            ListedMailbox mailbox, MailboxTree tree, ListRequest request, Session session) {
+            Node mailbox, MailboxTree tree, ListRequest request, Session session) {
         List<String> attributes = new ArrayList<>();
         // IMAP4rev1 has no \NonExistent, except with the option SUBSCRIBED: RFC 5258 §3.1
-        if (mailbox.id().isEmpty() && (session.isRev2() || request.selection().isSubscribed())) {
+        if (!mailbox.exists() && (session.isRev2() || request.selection().isSubscribed())) {
             attributes.add("\\NonExistent");
         } else if (tree.isNoselect(mailbox)) {
             attributes.add("\\Noselect");
         }
-        if (mailbox.id().isPresent() || tree.isMissingParent(mailbox)) {
-            attributes.add(tree.childAttribute(mailbox.name()));
+        if (mailbox.exists() || tree.isMissingParent(mailbox)) {
+            attributes.add(tree.childAttribute(mailbox));
         }
         if (request.returnSubscribed() && mailbox.isSubscribed()) {
             attributes.add("\\Subscribed");

@@ -1,7 +1,6 @@
 package io.culver.imap.base;
 
 import io.culver.imap.wire.ArgumentReader;
-import io.culver.model.MailboxName;
 import java.text.Normalizer;
 import java.util.Optional;
 
@@ -45,9 +44,13 @@ public record ListPattern(String text) {
                 Normalizer.normalize(reference + pattern, Normalizer.Form.NFC)); // like names
     }
 
-    public boolean matches(MailboxName name) {
-        boolean startsWithInbox = name.isInbox() || name.isBelow(MailboxName.INBOX);
-        return matches(name.value(), startsWithInbox ? INBOX.length() : 0);
+    /** Whether a shown name matches. */
+    public boolean matches(String name, char separator) {
+        boolean startsWithInbox =
+                name.startsWith(INBOX)
+                        && (name.length() == INBOX.length()
+                                || name.charAt(INBOX.length()) == separator);
+        return matches(name, separator, startsWithInbox ? INBOX.length() : 0);
     }
 
     /**
@@ -56,7 +59,7 @@ public record ListPattern(String text) {
      *
      * @param caseInsensitive how many characters at the start of the name match in any case
      */
-    private boolean matches(String name, int caseInsensitive) {
+    private boolean matches(String name, char separator, int caseInsensitive) {
         int star = -1;
         int starAt = 0;
         int percent = -1;
@@ -75,7 +78,7 @@ public record ListPattern(String text) {
             } else if (p < text.length() && isSame(expected, name.charAt(n), n < caseInsensitive)) {
                 p++;
                 n++;
-            } else if (percent >= 0 && name.charAt(percentAt) != MailboxName.SEPARATOR) {
+            } else if (percent >= 0 && name.charAt(percentAt) != separator) {
                 n = ++percentAt;
                 p = percent + 1;
             } else if (star >= 0) {

@@ -1,8 +1,6 @@
 package io.culver.imap.base;
 
 import io.culver.imap.protocol.ListReturnOption;
-import io.culver.model.ListedMailbox;
-import io.culver.model.MailboxName;
 import java.util.List;
 
 /**
@@ -30,10 +28,10 @@ record ListRequest(
      */
     record Selection(boolean isSubscribed, boolean isSpecialUse, boolean isRecursive) {
 
-        boolean isMetBy(ListedMailbox mailbox) {
+        boolean isMetBy(MailboxTree.Node mailbox) {
             return (!isSubscribed || mailbox.isSubscribed())
                     && (!isSpecialUse || mailbox.use().isPresent())
-                    && (mailbox.id().isPresent() || isSubscribed);
+                    && (mailbox.exists() || isSubscribed);
         }
 
         /** Whether missing parents of mailboxes are listed, too. RFC 9051 §6.3.9 */
@@ -42,7 +40,7 @@ record ListRequest(
         }
     }
 
-    boolean matches(MailboxName name) {
-        return patterns.stream().anyMatch(pattern -> pattern.matches(name));
+    boolean matches(String name, char separator) {
+        return patterns.stream().anyMatch(pattern -> pattern.matches(name, separator));
     }
 }

@@ -19,6 +19,7 @@ import io.culver.imap.store.MailStore;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.NameForm;
 import io.culver.model.login.Credential;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
@@ -156,12 +157,14 @@ final class Logins {
         }
 
         private Reply enter(Account account) {
+            NameForm names = session.grammar().namesOf(account);
             LoginName user = account.identity().user();
             Optional<UserConnection> connection = admission.admit(session.client(), user);
             if (connection.isEmpty()) {
                 end(Result.REFUSED, "Too many connections");
                 return Reply.no(Code.UNAVAILABLE, "Too many connections for this user");
             }
+            session.setNames(names);
             session.logIn(account, connection.get(), () -> log.loggedOut(session, user.toString()));
             end(Result.OK, "");
             return Reply.ok(CapabilityList.of(session), "Logged in");
@@ -210,7 +213,7 @@ final class Logins {
 
             @Override
             public Reply handle(String base64, Responder out) {
-                return enter(account);
+                return logged(() -> enter(account), out);
             }
 
             @Override

@@ -1,13 +1,13 @@
 package io.culver.imap.base;
 
+import io.culver.imap.base.MailboxTree.Node;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
-import io.culver.model.ListedMailbox;
-import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +40,11 @@ final class Lsub implements Command.Authenticated<Lsub.Request> {
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
-        Map<MailboxName, List<String>> found = new TreeMap<>();
-        var tree = new MailboxTree(state.account().mailboxes());
-        for (ListedMailbox mailbox : tree.mailboxes()) {
+        Map<String, List<String>> found = new TreeMap<>();
+        var tree = MailboxTree.of(state);
+        for (Node mailbox : tree.nodes()) {
             if (mailbox.isSubscribed()) {
-                match(mailbox, tree, request.pattern(), found);
+                match(mailbox, tree, request.pattern(), state.session().names(), found);
             }
         }
         found.forEach((name, attributes) -> out.send(ListResponse.of("LSUB", attributes, name)));
@@ -52,18 +52,19 @@ final class Lsub implements Command.Authenticated<Lsub.Request> {
     }
 
     private static void match(
-            ListedMailbox subscribed,
+            Node subscribed,
             MailboxTree tree,
             ListPattern pattern,
-            Map<MailboxName, List<String>> found) {
-        if (pattern.matches(subscribed.name())) {
+            NameForm form,
+            Map<String, List<String>> found) {
+        if (pattern.matches(subscribed.name(), form.separator())) {
             List<String> uses = subscribed.use().map(SpecialUse::attribute).stream().toList();
             found.put(subscribed.name(), tree.isNoselect(subscribed) ? NOSELECT : uses);
         } else if (pattern.text().endsWith("%")) {
-            for (Optional<MailboxName> parent = subscribed.name().parent();
+            for (Optional<String> parent = form.parent(subscribed.name());
                     parent.isPresent();
-                    parent = parent.get().parent()) {
-                if (pattern.matches(parent.get())) {
+                    parent = form.parent(parent.get())) {
+                if (pattern.matches(parent.get(), form.separator())) {
                     found.putIfAbsent(parent.get(), NOSELECT);
                 }
             }

@@ -18,6 +18,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
 import io.culver.model.ModSeq;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
@@ -114,6 +115,11 @@ final class GrpcAccount implements Account {
     @Override
     public OpenLogin begin(String session, Consumer<SessionEndReason> onEnd) {
         return subscriptions.begin(login, session, onEnd);
+    }
+
+    @Override
+    public Optional<NameForm> ownNameForm() {
+        return new GrpcMetadata(account).nameForm();
     }
 
     @Override

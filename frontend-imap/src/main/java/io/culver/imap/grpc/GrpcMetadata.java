@@ -3,6 +3,7 @@ package io.culver.imap.grpc;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.NumberCodec;
@@ -31,6 +32,23 @@ final class GrpcMetadata {
                 .<Map<AnnotationName, Octets>>map(
                         it -> AnnotationCodec.decode(it.getAnnotationsList()))
                 .orElse(Map.of());
+    }
+
+    /** Nodes that lack the call do not serve accounts with annotations. */
+    Optional<NameForm> nameForm() {
+        var request =
+                MetadataRequest.newBuilder()
+                        .setAccountId(account.id())
+                        .setMailbox("")
+                        .setOnly(NameForm.ANNOTATION.value())
+                        .build();
+        MetadataResponse response =
+                AccountCalls.atUpgradedNode(
+                        () -> account.calls().read(() -> account.mailboxes().metadata(request)),
+                        MetadataResponse::getDefaultInstance);
+        return response.getAnnotatedList().stream()
+                .findFirst()
+                .flatMap(it -> NameForm.in(AnnotationCodec.decode(it.getAnnotationsList())));
     }
 
     Map<MailboxId, Map<AnnotationName, Octets>> ofMailboxes() {

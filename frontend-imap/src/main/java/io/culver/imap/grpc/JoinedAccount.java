@@ -17,6 +17,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
 import io.culver.model.ModSeq;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
@@ -116,6 +117,11 @@ final class JoinedAccount implements Account {
     @Override
     public OpenLogin begin(String session, Consumer<SessionEndReason> onEnd) {
         return own.begin(session, onEnd);
+    }
+
+    @Override
+    public Optional<NameForm> ownNameForm() {
+        return own.ownNameForm();
     }
 
     @Override

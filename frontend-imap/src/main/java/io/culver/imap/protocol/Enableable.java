@@ -22,6 +22,11 @@ public record Enableable(String atom, Consumer<ResponseOptions> effect) implemen
     /** Makes quoted strings and mailbox names of IMAP4rev1 UTF-8. RFC 6855 §3 */
     public static final Enableable UTF8_ACCEPT = new Enableable("UTF8=ACCEPT");
 
+    /** Features that change the encoding of mailbox names depend on their form. */
+    public boolean isOffered(Session session) {
+        return session.names().offersUtf8() || !(equals(IMAP4REV2) || equals(UTF8_ACCEPT));
+    }
+
     @Override
     public String name() {
         return atom.toUpperCase(Locale.ROOT);

@@ -1,9 +1,11 @@
 package io.culver.imap.protocol;
 
+import io.culver.imap.store.Account;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.WordMap;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxSnapshot;
+import io.culver.model.NameForm;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SortKey;
 import io.culver.model.ThreadAlgorithm;
@@ -42,6 +44,7 @@ public final class Grammar {
     private final Registry<AppendForm> appendForms = new Registry<>();
     private final WordMap<Mechanism> mechanisms = new WordMap<>();
     private boolean appendsMany;
+    private Optional<NameForm> names = Optional.empty();
     private Dialect dialect = Dialect.IMAP;
 
     private record Capability(String atom, Predicate<Session> isOffered) {}
@@ -166,6 +169,12 @@ public final class Grammar {
     /** Sets how commands and responses are written. */
     public Grammar dialect(Dialect other) {
         dialect = other;
+        return this;
+    }
+
+    /** Sets the form of mailbox names. Only then does a login ask for the account's own form. */
+    public Grammar names(NameForm setting) {
+        names = Optional.of(setting);
         return this;
     }
 
@@ -296,6 +305,16 @@ public final class Grammar {
 
     public Dialect dialect() {
         return dialect;
+    }
+
+    /** The form of mailbox names for accounts without their own. */
+    public NameForm names() {
+        return names.orElse(NameForm.STANDARD);
+    }
+
+    /** The form of mailbox names for an account. Fails if the store cannot tell. */
+    public NameForm namesOf(Account account) {
+        return names.map(it -> it.forAccount(account.ownNameForm())).orElse(NameForm.STANDARD);
     }
 
     public MessageLimit messageLimit() {

@@ -2,10 +2,12 @@ package io.culver.imap.protocol;
 
 import io.culver.imap.admission.UserConnection;
 import io.culver.imap.store.Account;
+import io.culver.model.NameForm;
 import io.culver.model.Progress;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +35,7 @@ public final class Session {
     private static final class LoginState {
         private final Set<Enableable> enabled = new HashSet<>();
         private final ResponseOptions responseOptions = new ResponseOptions();
+        private Optional<NameForm> names = Optional.empty();
         private UserConnection connection = UserConnection.UNLIMITED;
         private Runnable onLogout = () -> {};
         private NotificationPolicy notifications = NotificationPolicy.WITH_COMMANDS;
@@ -233,6 +236,16 @@ public final class Session {
 
     public boolean isEnabled(Enableable feature) {
         return login.enabled.contains(feature);
+    }
+
+    /** The form of mailbox names: the server's, until the user's is known. */
+    public NameForm names() {
+        return login.names.orElse(grammar.names());
+    }
+
+    /** Sets the form of mailbox names until the session is reset. */
+    public void setNames(NameForm names) {
+        login.names = names.equals(grammar.names()) ? Optional.empty() : Optional.of(names);
     }
 
     /** Whether the session uses IMAP4rev2, instead of IMAP4rev1. RFC 9051 §A */

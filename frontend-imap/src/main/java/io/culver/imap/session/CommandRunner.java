@@ -123,7 +123,7 @@ final class CommandRunner {
     }
 
     private void execute(Frame frame, Responder out) {
-        var in = new ArgumentReader(frame, session.isUtf8());
+        var in = new ArgumentReader(frame, session.isUtf8(), session.names());
         Dialect dialect = session.grammar().dialect();
         Optional<String> tag = Optional.empty();
         try {

@@ -61,7 +61,8 @@ public final class InputHandler {
         }
         dispatcher.nameInLogs();
         dialogue.update();
-        var writer = new ResponseWriter(dialogue.responses(channel), session.isUtf8());
+        var writer =
+                new ResponseWriter(dialogue.responses(channel), session.isUtf8(), session.names());
         var out = new Responder(writer, session.grammar().dialect());
         try {
             boolean wasLoggedIn = session.isLoggedIn();

@@ -10,6 +10,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
 import io.culver.model.ModSeq;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
@@ -58,6 +59,9 @@ public interface Account {
     default boolean isReadOnly() {
         return identity().isReadOnly();
     }
+
+    /** The account's own form of mailbox names, if it has one. */
+    Optional<NameForm> ownNameForm();
 
     /** All mailboxes and subscribed names, sorted by name. */
     List<ListedMailbox> mailboxes();

@@ -1,14 +1,15 @@
 package io.culver.imap.store;
 
 import io.culver.model.MailboxName;
+import io.culver.model.NamespaceNames;
 
 /** Whose mailboxes have names with a prefix. RFC 2342 */
 public enum MailboxNamespace {
     PERSONAL(""),
     /** The login name of the owner follows. */
-    OTHER_USERS("Other Users/"),
+    OTHER_USERS(NamespaceNames.STANDARD.otherUsers() + MailboxName.SEPARATOR),
     /** Those of accounts that belong to nobody. The login name of the account follows. */
-    SHARED("Shared/");
+    SHARED(NamespaceNames.STANDARD.shared() + MailboxName.SEPARATOR);
 
     private final String prefix;
 

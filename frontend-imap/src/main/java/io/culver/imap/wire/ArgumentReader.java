@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.ModifiedUtf7;
+import io.culver.model.NameForm;
 import io.culver.model.RawText;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -34,6 +35,7 @@ public final class ArgumentReader extends CommandCursor {
     private static final long MAX_NUMBER = 0xFFFF_FFFFL;
 
     private final boolean isUtf8;
+    private final NameForm names;
     private String tag = "";
     private boolean isUid;
 
@@ -48,7 +50,15 @@ public final class ArgumentReader extends CommandCursor {
      * @param isUtf8 whether mailbox names are UTF-8, as in IMAP4rev2
      */
     public ArgumentReader(Frame frame, boolean isUtf8) {
+        this(frame, isUtf8, NameForm.STANDARD);
+    }
+
+    /**
+     * @param names the form in which the client writes mailbox names
+     */
+    public ArgumentReader(Frame frame, boolean isUtf8, NameForm names) {
         super(frame);
+        this.names = names;
         this.isUtf8 = isUtf8;
     }
 
@@ -201,6 +211,11 @@ public final class ArgumentReader extends CommandCursor {
         return isNext('"') ? quoted() : literal(false);
     }
 
+    /** The form of mailbox names. */
+    public NameForm names() {
+        return names;
+    }
+
     /** {@code mailbox}; throws NO_SUCH_MAILBOX for an invalid name. */
     public MailboxName mailbox() {
         return writtenMailbox().name();
@@ -221,12 +236,12 @@ public final class ArgumentReader extends CommandCursor {
         Optional<String> name = reference();
         return name.equals(Optional.of(""))
                 ? Optional.empty()
-                : Optional.of(valid(name.flatMap(WrittenName::of)).name());
+                : Optional.of(valid(name.flatMap(it -> WrittenName.of(it, names))).name());
     }
 
     /** The {@code mailbox} argument of CREATE and RENAME; empty if the name is invalid. */
     public Optional<WrittenName> newMailbox() {
-        return reference().flatMap(WrittenName::of);
+        return reference().flatMap(it -> WrittenName.of(it, names));
     }
 
     /** The reference argument of LIST: the start of a name; empty if its encoding is invalid. */

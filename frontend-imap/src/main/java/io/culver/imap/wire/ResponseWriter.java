@@ -5,6 +5,7 @@ import io.culver.model.Flags;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
 import io.culver.model.ModifiedUtf7;
+import io.culver.model.NameForm;
 import io.culver.model.RawText;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
@@ -32,6 +33,7 @@ public final class ResponseWriter implements Terminals {
 
     private final OctetSink sink;
     private final boolean isUtf8;
+    private final NameForm names;
     private byte[] buffer = new byte[256];
     private int used;
 
@@ -42,6 +44,14 @@ public final class ResponseWriter implements Terminals {
      * @param isUtf8 whether quoted strings and mailbox names may be UTF-8, as in IMAP4rev2
      */
     public ResponseWriter(OctetSink sink, boolean isUtf8) {
+        this(sink, isUtf8, NameForm.STANDARD);
+    }
+
+    /**
+     * @param names the form in which the client sees mailbox names
+     */
+    public ResponseWriter(OctetSink sink, boolean isUtf8, NameForm names) {
+        this.names = names;
         this.sink = sink;
         this.isUtf8 = isUtf8;
     }
@@ -146,7 +156,21 @@ public final class ResponseWriter implements Terminals {
 
     /** {@code mailbox}: in modified UTF-7 for IMAP4rev1, in UTF-8 for IMAP4rev2. */
     public ResponseWriter mailbox(MailboxName name) {
-        return astring(isUtf8 ? name.value() : ModifiedUtf7.encode(name.value()));
+        return astring(encoded(names.toShown(name)));
+    }
+
+    /** Encodes a shown name, or the start of one. */
+    public String encoded(String shown) {
+        return isUtf8 ? shown : ModifiedUtf7.encode(shown);
+    }
+
+    /** The hierarchy delimiter, in quotes. */
+    public ResponseWriter separator() {
+        return octet('"').octet(names.separator()).octet('"');
+    }
+
+    public NameForm names() {
+        return names;
     }
 
     /** {@code astring}: an atom if possible. */

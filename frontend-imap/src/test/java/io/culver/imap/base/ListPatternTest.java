@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
-import io.culver.model.MailboxName;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +38,7 @@ class ListPatternTest {
         "foo, Foo, false"
     })
     void matches(String pattern, String name, boolean matches) {
-        assertEquals(matches, ListPattern.of("", pattern).matches(new MailboxName(name)));
+        assertEquals(matches, ListPattern.of("", pattern).matches(name, '/'));
     }
 
     @Test
@@ -50,13 +49,13 @@ class ListPatternTest {
     /** Rule B14. */
     @Test
     void matchesAnyPatternQuickly() {
-        var name = new MailboxName("a".repeat(255) + "/" + "a".repeat(255));
+        var name = "a".repeat(255) + "/" + "a".repeat(255);
         var pattern = ListPattern.of("", "*%*a".repeat(400) + "b");
         assertTimeoutPreemptively(
                 Duration.ofSeconds(5),
                 () -> {
                     for (int i = 0; i < 100; i++) {
-                        assertFalse(pattern.matches(name));
+                        assertFalse(pattern.matches(name, '/'));
                     }
                 });
     }

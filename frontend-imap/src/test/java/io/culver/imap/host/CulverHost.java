@@ -13,13 +13,17 @@ import io.culver.imap.protocol.LoginConfig;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.MetricsInterceptor;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.model.NameForm;
+import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.SpecialUse;
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.QuotaCodec;
@@ -27,6 +31,7 @@ import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.SetMetadataRequest;
 import io.culver.proto.mailbox.v1.SetQuotaRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.culver.proto.routing.Nodes;
@@ -142,6 +147,10 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
 
     public CulverHost(MessageLimitConfig messageLimits) {
         this(config(UploadConfig.STANDARD, messageLimits));
+    }
+
+    public CulverHost(NameForm names) {
+        this(config(UploadConfig.STANDARD, MessageLimitConfig.UNLIMITED).with(names));
     }
 
     public CulverHost(Clock clock) {
@@ -296,6 +305,18 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                                         .setOpId(newOp())
                                         .setName(name)
                                         .setUse(MailboxCodec.encode(Optional.of(use)))
+                                        .build());
+    }
+
+    /** Sets annotations of the newest account, as an operator does. */
+    public void annotate(Map<AnnotationName, Optional<Octets>> changes) {
+        var _ =
+                MailboxesGrpc.newBlockingStub(mailbox)
+                        .setMetadata(
+                                SetMetadataRequest.newBuilder()
+                                        .setAccountId(account)
+                                        .setOpId(newOp())
+                                        .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
                                         .build());
     }
 

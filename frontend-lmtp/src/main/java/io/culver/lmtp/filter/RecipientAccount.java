@@ -2,6 +2,7 @@ package io.culver.lmtp.filter;
 
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.model.sieve.SeenIds;
@@ -34,6 +35,11 @@ final class RecipientAccount implements Account {
     @Override
     public boolean hasMailbox(MailboxName name) {
         return mailboxes.contains(name);
+    }
+
+    @Override
+    public NameForm nameForm() {
+        return account.nameForm().orElse(NameForm.STANDARD);
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.OpId;
 import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
@@ -44,8 +45,13 @@ public final class GrpcMailStore implements MailStore {
 
     private final Nodes nodes;
     private final Calls calls;
+    private final NameForm names;
 
-    public GrpcMailStore(Nodes nodes, Calls calls) {
+    /**
+     * @param names the form of mailbox names for accounts without their own
+     */
+    public GrpcMailStore(Nodes nodes, Calls calls, NameForm names) {
+        this.names = names;
         this.nodes = nodes;
         this.calls = calls;
     }
@@ -73,11 +79,13 @@ public final class GrpcMailStore implements MailStore {
     public DeliveryResult deliver(Recipient recipient, OpId delivery, Content message) {
         var start =
                 start(recipient.account(), MailboxName.INBOX, delivery)
+                        .setTranslatesNames(!names.showsStoredNames())
                         .setDetail(recipient.detail())
                         .setRunsFilter(true);
         AppendResponse response = append(recipient.account(), start, Flags.NONE, message);
         return response.hasFilter()
-                ? new DeliveryResult.NeedsFilter(FilterCodec.decode(response.getFilter()))
+                ? new DeliveryResult.NeedsFilter(
+                        FilterCodec.decode(response.getFilter()).withSetting(names))
                 : new DeliveryResult.Stored();
     }
 

@@ -176,6 +176,7 @@ class FilteredDeliveryTest {
                                 mailbox("INBOX", Optional.empty()),
                                 mailbox("Lists", Optional.empty()),
                                 mailbox("Spam", Optional.of(SpecialUse.JUNK))),
+                        Optional.empty(),
                         MailboxName.INBOX,
                         seen);
         var mail =

@@ -3,6 +3,7 @@ package io.culver.mailbox.contents;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.Octets;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.model.sieve.SeenIds;
@@ -37,23 +38,31 @@ final class ActiveFilter {
      * Returns what filters a message; empty without an active script.
      *
      * @param detail of the address to which the message was sent
+     * @param translatesNames whether accounts without their own form show other names than the
+     *     stored ones
      */
-    static Optional<FilteredAccount> of(AccountState account, String detail, Instant now) {
+    static Optional<FilteredAccount> of(
+            AccountState account, String detail, boolean translatesNames, Instant now) {
         if (!UserScripts.mayBeActive(account.annotations().values())) {
             return Optional.empty();
         }
         UserScripts scripts = UserScripts.of(account.annotations().values());
         return scripts.activeText()
-                .map(script -> new ActiveFilter(account, scripts, script).forMail(detail, now));
+                .map(script ->
+                        new ActiveFilter(account, scripts, script)
+                                .forMail(detail, translatesNames, now));
     }
 
-    private FilteredAccount forMail(String detail, Instant now) {
+    private FilteredAccount forMail(String detail, boolean translatesNames, Instant now) {
+        Optional<NameForm> form = NameForm.in(annotations);
+        boolean hasTwoNames = form.map(it -> !it.showsStoredNames()).orElse(translatesNames);
         return new FilteredAccount(
                 script,
                 included,
-                mentions("mailbox", "special-use", "&")
+                hasTwoNames || mentions("mailbox", "special-use", "&")
                         ? account.list().stream().filter(it -> it.id().isPresent()).toList()
                         : List.of(),
+                form,
                 DetailMailbox.find(account, detail).orElse(MailboxName.INBOX),
                 SeenIds.keys(annotations, now));
     }

@@ -85,8 +85,10 @@ public final class AppendMessages {
      * What filters mail that came for an address with this detail; empty without an active script.
      * A script that was changed at another node may be missing for a moment.
      */
-    public Optional<FilteredAccount> filter(AccountId account, String detail) {
-        return ActiveFilter.of(owners.owner(account).cachedOutline(), detail, clock.instant());
+    public Optional<FilteredAccount> filter(
+            AccountId account, String detail, boolean translatesNames) {
+        return ActiveFilter.of(
+                owners.owner(account).cachedOutline(), detail, translatesNames, clock.instant());
     }
 
     /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */

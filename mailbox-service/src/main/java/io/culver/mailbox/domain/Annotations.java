@@ -73,6 +73,17 @@ public final class Annotations {
         return shared != null && shared.equals(NO);
     }
 
+    /** The one of this name, in lower case; none if there is no such annotation. */
+    public Annotations only(String name) {
+        SortedMap<AnnotationName, Octets> found = new TreeMap<>();
+        values.forEach((each, value) -> {
+            if (each.value().equals(name)) {
+                found.put(each, value);
+            }
+        });
+        return of(found);
+    }
+
     /** Those that other users see, too. */
     Annotations shared() {
         SortedMap<AnnotationName, Octets> shared = new TreeMap<>(values);

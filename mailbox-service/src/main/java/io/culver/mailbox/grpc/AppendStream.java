@@ -106,7 +106,10 @@ final class AppendStream implements StreamObserver<AppendRequest> {
 
     private Optional<FilteredAccount> filter(AppendRequest.Start start) {
         return start.getRunsFilter()
-                ? appendMessages.filter(IdCodec.accountId(start.getAccountId()), start.getDetail())
+                ? appendMessages.filter(
+                        IdCodec.accountId(start.getAccountId()),
+                        start.getDetail(),
+                        start.getTranslatesNames())
                 : Optional.empty();
     }
 

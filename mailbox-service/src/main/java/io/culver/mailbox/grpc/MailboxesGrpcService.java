@@ -194,6 +194,12 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
 
     @Override
     public void metadata(MetadataRequest request, StreamObserver<MetadataResponse> response) {
+        if (!request.getOnly().isEmpty()
+                && request.hasMailbox()
+                && request.getMailbox().isEmpty()) {
+            Unary.answer(response, oneAnnotation(request));
+            return;
+        }
         Permissions permissions = permissions(request.getAccountId());
         var answer = MetadataResponse.newBuilder();
         if (request.hasMailbox()) {
@@ -206,6 +212,15 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
             permissions.annotations().forEach((id, each) -> add(id.value(), each, answer));
         }
         Unary.answer(response, answer.build());
+    }
+
+    private MetadataResponse oneAnnotation(MetadataRequest request) {
+        AccountState outline = access.withoutCheck(request.getAccountId()).currentOutline();
+        Annotations all =
+                access.permissions(request.getAccountId(), outline).annotationsOfAccount();
+        var answer = MetadataResponse.newBuilder();
+        add(0, all.only(request.getOnly()), answer);
+        return answer.build();
     }
 
     private static void add(

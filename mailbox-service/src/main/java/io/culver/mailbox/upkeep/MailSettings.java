@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.NameForm;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
@@ -61,6 +62,25 @@ public final class MailSettings {
     /** How long the past of this account is kept. */
     public Duration retention(AccountId account) {
         return owners.retention(account);
+    }
+
+    /**
+     * The account's own form of mailbox names, if it has one. Fails with {@code NO_SUCH_ACCOUNT}.
+     */
+    public Optional<NameForm> nameForm(LoginName login) {
+        return NameForm.in(
+                owners.owner(accounts.find(login)).currentOutline().annotations().values());
+    }
+
+    /**
+     * Gives an account its own form of mailbox names, or removes it. Fails with {@code
+     * NO_SUCH_ACCOUNT}.
+     */
+    public void setNameForm(LoginName login, Optional<NameForm> form) {
+        var changes =
+                form.map(NameForm::annotations)
+                        .orElse(Map.of(NameForm.ANNOTATION, Optional.empty()));
+        execute(login, new Request.SetMetadata(Optional.empty(), changes));
     }
 
     /**

@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.util.regex.Matcher.quoteReplacement;
 
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.sieve.delivery.Account;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the names of mailboxes in scripts. */
 public final class Mailboxes {
@@ -21,15 +24,36 @@ public final class Mailboxes {
      * Roundcube writes them as IMAP does, so such a name counts if only its mailbox exists.
      */
     public static Optional<MailboxName> named(String name, Account account) {
-        Optional<MailboxName> plain = named(name);
-        return plain.isEmpty() || account.hasMailbox(plain.get())
-                ? plain
-                : decoded(name).filter(account::hasMailbox).or(() -> plain);
+        List<MailboxName> plain = meanings(name, account.nameForm());
+        return plain.stream()
+                .filter(account::hasMailbox)
+                .findFirst()
+                .or(() ->
+                        decoded(name).stream()
+                                .flatMap(it -> meanings(it, account.nameForm()).stream())
+                                .filter(account::hasMailbox)
+                                .findFirst())
+                .or(() -> plain.stream().findFirst());
     }
 
-    private static Optional<MailboxName> decoded(String name) {
+    /**
+     * A name may be a shown or a stored one. The likelier comes first: the stored one if the name
+     * has a slash and lacks the prefix.
+     */
+    private static List<MailboxName> meanings(String name, NameForm form) {
+        List<MailboxName> both =
+                Stream.of(form, NameForm.STANDARD)
+                        .distinct()
+                        .flatMap(it -> named(name, it).stream())
+                        .toList();
+        return name.indexOf(MailboxName.SEPARATOR) >= 0 && !form.hasPrefix(name)
+                ? both.reversed()
+                : both;
+    }
+
+    private static Optional<String> decoded(String name) {
         try {
-            return named(
+            return Optional.of(
                     SHIFTED.matcher(name).replaceAll(it -> quoteReplacement(text(it.group(1)))));
         } catch (IllegalArgumentException notBase64) {
             return Optional.empty();
@@ -44,8 +68,12 @@ public final class Mailboxes {
 
     /** Parses the name of a mailbox; empty if it is not valid. */
     static Optional<MailboxName> named(String name) {
+        return named(name, NameForm.STANDARD);
+    }
+
+    private static Optional<MailboxName> named(String name, NameForm form) {
         try {
-            return Optional.of(new MailboxName(name));
+            return Optional.of(form.toStored(name));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

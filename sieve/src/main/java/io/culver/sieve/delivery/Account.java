@@ -1,6 +1,7 @@
 package io.culver.sieve.delivery;
 
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.SpecialUse;
 import java.util.List;
 import java.util.Optional;
@@ -8,6 +9,11 @@ import java.util.Optional;
 /** What a script may know about the recipient's account. */
 public interface Account {
     boolean hasMailbox(MailboxName name);
+
+    /** How the user's mail programs show the names of mailboxes. */
+    default NameForm nameForm() {
+        return NameForm.STANDARD;
+    }
 
     /** A mailbox with a special use. */
     Optional<MailboxName> mailboxFor(SpecialUse use);

@@ -79,6 +79,7 @@ public final class Settings implements AutoCloseable {
                 List.of(
                         ServerSettings.class,
                         ImapSettings.class,
+                        NameSettings.class,
                         LmtpSettings.class,
                         SieveSettings.class,
                         LoginSettings.class,
@@ -112,6 +113,10 @@ public final class Settings implements AutoCloseable {
 
     public ImapSettings imap() {
         return bound(ImapSettings.class);
+    }
+
+    public NameSettings names() {
+        return bound(NameSettings.class);
     }
 
     public LmtpSettings lmtp() {

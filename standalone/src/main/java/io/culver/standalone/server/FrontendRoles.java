@@ -42,7 +42,7 @@ final class FrontendRoles {
         process.warmUp();
         ImapFrontend started =
                 new ImapFrontend(
-                        config,
+                        config.with(settings.names().form()),
                         mailbox,
                         this::opId,
                         process.clock(),
@@ -62,7 +62,12 @@ final class FrontendRoles {
     }
 
     void startLmtp(Nodes mailbox) throws IOException {
-        LmtpConfig config = LmtpConfigs.config(settings.lmtp(), settings.limits(), process.data());
+        LmtpConfig config =
+                LmtpConfigs.config(
+                        settings.lmtp(),
+                        settings.limits(),
+                        settings.names().form(),
+                        process.data());
         process.warmUp();
         var transport = new SharedTransport(certificates());
         lmtp =

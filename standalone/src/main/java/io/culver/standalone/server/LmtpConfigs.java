@@ -4,6 +4,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.relay.Relay;
 import io.culver.model.DataSize;
+import io.culver.model.NameForm;
 import io.culver.standalone.config.LimitSettings;
 import io.culver.standalone.config.LmtpSettings;
 import io.culver.standalone.config.NumberRange;
@@ -18,7 +19,7 @@ import java.util.Optional;
 final class LmtpConfigs {
     private LmtpConfigs() {}
 
-    static LmtpConfig config(LmtpSettings settings, LimitSettings limits, Path data)
+    static LmtpConfig config(LmtpSettings settings, LimitSettings limits, NameForm names, Path data)
             throws IOException {
         int mebibytes =
                 NumberRange.between(
@@ -28,6 +29,7 @@ final class LmtpConfigs {
                 Optional.of(settings.socket()).filter(it -> !it.isEmpty()).map(Path::of),
                 hostName(),
                 DataSize.ofMebibytes(mebibytes),
+                names,
                 PrivateFiles.createDirectories(data.resolve("incoming")),
                 ImapConfigs.networks(
                         "culver.lmtp.proxy-protocol-from", settings.proxyProtocolFrom()),

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.NameForm;
+import io.culver.model.NamespaceNames;
 import io.culver.model.QuotaLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +39,7 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
+              names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
@@ -163,6 +166,26 @@ class ConfigFileTest {
                     new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", false, ""),
                     settings.lmtp());
             assertEquals(new SieveSettings(false, 4190), settings.sieve());
+        }
+    }
+
+    @Test
+    void keysOfNamesMakeTheirForm() throws IOException {
+        try (Settings settings = Settings.of(Map.of())) {
+            assertEquals(NameForm.STANDARD, settings.names().form());
+        }
+        try (Settings settings =
+                Settings.of(
+                        ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL)))) {
+            assertEquals(
+                    new NameForm('.', "INBOX.", false, new NamespaceNames("user", "public", false)),
+                    settings.names().form());
+        }
+        try (Settings settings = Settings.of(Map.of("culver.names.prefix", "INBOX."))) {
+            assertEquals(
+                    "culver.names: the prefix INBOX. must end with the separator /",
+                    assertThrows(ConfigurationException.class, settings.names()::form)
+                            .getMessage());
         }
     }
 

@@ -49,7 +49,9 @@ final class AppendCatenate implements AppendForm {
     @Override
     public void store(ArgumentReader in, State.LoggedIn user, Target target) {
         try (TextMemory.Reservation reserved = memory.reserve()) {
-            var parts = new CatenatedParts(new UrlResolver(user.account()), largest, reserved);
+            var parts =
+                    new CatenatedParts(
+                            new UrlResolver(user.account(), in.names()), largest, reserved);
             do {
                 part(in, user, parts);
             } while (in.accept(' '));

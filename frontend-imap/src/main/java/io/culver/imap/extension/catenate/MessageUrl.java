@@ -1,6 +1,7 @@
 package io.culver.imap.extension.catenate;
 
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.Uid;
 import io.culver.model.UidValidity;
 import java.net.URLDecoder;
@@ -35,7 +36,7 @@ record MessageUrl(MailboxName mailbox, Optional<UidValidity> uidValidity, Uid ui
     private static final String TO_THE_END = Long.toString(Long.MAX_VALUE);
 
     /** Returns empty if {@code url} is not the URL of a message on this server. */
-    static Optional<MessageUrl> parse(String url) {
+    static Optional<MessageUrl> parse(String url, NameForm names) {
         Matcher parts = FORM.matcher(url);
         if (!parts.matches()) {
             return Optional.empty();
@@ -43,7 +44,7 @@ record MessageUrl(MailboxName mailbox, Optional<UidValidity> uidValidity, Uid ui
         try {
             return Optional.of(
                     new MessageUrl(
-                            new MailboxName(decoded(parts.group("mailbox"))),
+                            names.toStored(decoded(parts.group("mailbox"))),
                             part(parts, "validity").map(it -> new UidValidity(Long.parseLong(it))),
                             new Uid(Long.parseLong(parts.group("uid"))),
                             section(parts)));

@@ -9,6 +9,7 @@ import io.culver.imap.wire.ImapSyntaxException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,18 +20,20 @@ import java.util.function.Consumer;
 final class UrlResolver {
 
     private final Account account;
+    private final NameForm names;
     private Optional<Opened> last = Optional.empty();
 
     private record Opened(MailboxName name, OpenMailbox mailbox) {}
 
-    UrlResolver(Account account) {
+    UrlResolver(Account account, NameForm names) {
+        this.names = names;
         this.account = account;
     }
 
     /** Fails with BADURL if the URL names no existing message or part. RFC 4469 §4.1 */
     StoredSection find(String url) {
         try {
-            return MessageUrl.parse(url).flatMap(this::find).orElseThrow(() -> refusal(url));
+            return MessageUrl.parse(url, names).flatMap(this::find).orElseThrow(() -> refusal(url));
         } catch (ImapSyntaxException noSection) {
             throw refusal(url);
         } catch (MailException failure) {

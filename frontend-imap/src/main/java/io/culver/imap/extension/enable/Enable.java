@@ -53,6 +53,7 @@ final class Enable implements Command.Authenticated<Enable.Request> {
                 request.names().stream()
                         .map(features.byName()::find)
                         .flatMap(Optional::stream)
+                        .filter(it -> it.isOffered(state.session()))
                         .filter(state.session()::enable)
                         .toList();
         out.send(line -> {

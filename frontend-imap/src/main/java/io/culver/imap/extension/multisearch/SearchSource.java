@@ -1,9 +1,11 @@
 package io.culver.imap.extension.multisearch;
 
+import io.culver.imap.protocol.Subtrees;
 import io.culver.imap.store.MailboxNamespace;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import java.util.List;
 
 /**
@@ -12,9 +14,10 @@ import java.util.List;
  *
  * @param named the arguments of SUBTREE, SUBTREE-ONE and MAILBOXES; empty for the others
  */
-record SearchSource(Kind kind, List<MailboxName> named) {
+record SearchSource(Kind kind, Subtrees named) {
 
-    static final SearchSource SELECTED = new SearchSource(Kind.SELECTED, List.of());
+    static final SearchSource SELECTED =
+            new SearchSource(Kind.SELECTED, new Subtrees(List.of(), NameForm.STANDARD));
 
     enum Kind {
         SELECTED,
@@ -33,7 +36,9 @@ record SearchSource(Kind kind, List<MailboxName> named) {
     static SearchSource parse(ArgumentReader in) {
         for (Kind kind : Kind.values()) {
             if (in.acceptKeyword(kind.name().replace('_', '-'))) {
-                return new SearchSource(kind, kind.names() ? names(in.space()) : List.of());
+                return kind.names()
+                        ? new SearchSource(kind, new Subtrees(names(in.space()), in.names()))
+                        : new SearchSource(kind, SELECTED.named);
             }
         }
         throw in.error(
@@ -62,10 +67,9 @@ record SearchSource(Kind kind, List<MailboxName> named) {
             case SELECTED -> false;
             case INBOXES, PERSONAL -> MailboxNamespace.of(name) == MailboxNamespace.PERSONAL;
             case SUBSCRIBED -> mailbox.isSubscribed();
-            case MAILBOXES -> named.contains(name);
-            case SUBTREE -> named.stream().anyMatch(top -> name.equals(top) || name.isBelow(top));
-            case SUBTREE_ONE ->
-                    named.contains(name) || name.parent().filter(named::contains).isPresent();
+            case MAILBOXES -> named.contain(name, 0);
+            case SUBTREE -> named.contain(name);
+            case SUBTREE_ONE -> named.contain(name, 1);
         };
     }
 }

@@ -6,10 +6,11 @@ import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
-import io.culver.imap.store.MailboxNamespace;
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.model.NameForm;
+import java.util.List;
 
-/** NAMESPACE: only personal mailboxes have no prefix. RFC 9051 §6.3.10 */
+/** NAMESPACE: the prefixes of personal, other users' and shared mailboxes. RFC 9051 §6.3.10 */
 final class Namespace implements Command.Authenticated<NoArguments> {
 
     @Override
@@ -26,8 +27,13 @@ final class Namespace implements Command.Authenticated<NoArguments> {
     public Reply run(NoArguments request, State.LoggedIn state, Responder out) {
         out.send(line -> {
             line.atom("NAMESPACE");
-            for (MailboxNamespace each : MailboxNamespace.values()) {
-                line.atom(" ((\"" + each.prefix() + "\" \"/\"))");
+            NameForm names = line.names();
+            for (String prefix :
+                    List.of(
+                            names.prefix(),
+                            names.namespaces().otherUsers() + names.separator(),
+                            names.namespaces().shared() + names.separator())) {
+                line.atom(" ((").string(line.encoded(prefix)).space().separator().atom("))");
             }
         });
         return Reply.ok("NAMESPACE completed");

@@ -26,6 +26,7 @@ final class ChangeSummary {
 
     private final RequestedEvents requested;
     private final State.LoggedIn state;
+    private final ShownInboxes inboxes;
     private final Map<MailboxName, Name> names = new HashMap<>();
 
     /** Mailboxes to announce with LIST, and the former name of those that were renamed. */
@@ -40,6 +41,7 @@ final class ChangeSummary {
     ChangeSummary(AccountNews news, RequestedEvents requested, State.LoggedIn state) {
         this.requested = requested;
         this.state = state;
+        this.inboxes = new ShownInboxes(state);
         news.names().forEach(each -> names.put(each.listed().name(), each));
     }
 
@@ -105,7 +107,12 @@ final class ChangeSummary {
     /** Adds the parent as well, because its children have changed. RFC 5465 §5.4 */
     private void addCreatedOrDeleted(MailboxName name) {
         addName(name);
-        name.parent().ifPresent(this::addName);
+        name.parent()
+                .filter(it -> !state.session().names().hasOtherChildren(it))
+                .ifPresent(this::addName);
+        inboxes.above(name)
+                .filter(it -> requested.include(EventName.MAILBOX_NAME, it))
+                .ifPresent(it -> listed.putIfAbsent(it.name(), Optional.empty()));
     }
 
     private void addName(MailboxName name) {
@@ -138,7 +145,10 @@ final class ChangeSummary {
     }
 
     void send(Responder out) {
-        listed.forEach((name, old) -> out.send(new ListNotification(now(name), old)));
+        listed.forEach((name, old) ->
+                out.send(
+                        inboxes.describe(name, old)
+                                .orElseGet(() -> ListNotification.of(now(name), old))));
         annotated.forEach((mailbox, names) -> out.send(new MetadataNotification(mailbox, names)));
         counted.forEach(name ->
                 now(name)

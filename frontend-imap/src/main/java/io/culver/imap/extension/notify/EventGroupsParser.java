@@ -8,6 +8,7 @@ import io.culver.imap.protocol.CommandFailedException;
 import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.ResponseCode;
+import io.culver.imap.protocol.Subtrees;
 import io.culver.imap.protocol.UnsolicitedFetch;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.MailboxName;
@@ -73,7 +74,8 @@ final class EventGroupsParser {
             return new MailboxFilter.Subscribed();
         }
         if (in.acceptKeyword("SUBTREE")) {
-            return new MailboxFilter.Subtree(mailboxes());
+            Set<MailboxName> tops = mailboxes();
+            return new MailboxFilter.Subtree(tops, new Subtrees(tops, in.names()));
         }
         if (in.acceptKeyword("MAILBOXES")) {
             return new MailboxFilter.Named(mailboxes());

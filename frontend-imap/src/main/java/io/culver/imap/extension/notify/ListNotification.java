@@ -3,6 +3,7 @@ package io.culver.imap.extension.notify;
 import io.culver.imap.protocol.Untagged;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.AccountNews.Name;
+import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import java.util.ArrayList;
@@ -15,25 +16,32 @@ import java.util.Optional;
  *
  * @param old the former name, if the mailbox was renamed
  */
-record ListNotification(Name name, Optional<MailboxName> old) implements Untagged {
+record ListNotification(
+        ListedMailbox listed, boolean exists, boolean hasChildren, Optional<MailboxName> old)
+        implements Untagged {
+    static ListNotification of(Name name, Optional<MailboxName> old) {
+        return new ListNotification(
+                name.listed(), name.status().isPresent(), name.hasChildren(), old);
+    }
+
     @Override
     public void writeTo(ResponseWriter out) {
         out.atom("LIST ").list(attributes(), out::atom);
-        out.atom(" \"/\" ").mailbox(name.listed().name());
+        out.space().separator().space().mailbox(listed.name());
         old.ifPresent(it -> out.atom(" (\"OLDNAME\" (").mailbox(it).atom("))"));
     }
 
     private List<String> attributes() {
         List<String> attributes = new ArrayList<>();
-        if (name.status().isEmpty()) {
+        if (!exists) {
             attributes.add("\\NonExistent");
         } else {
-            attributes.add(name.hasChildren() ? "\\HasChildren" : "\\HasNoChildren");
+            attributes.add(hasChildren ? "\\HasChildren" : "\\HasNoChildren");
         }
-        if (name.listed().isSubscribed()) {
+        if (listed.isSubscribed()) {
             attributes.add("\\Subscribed");
         }
-        name.listed().use().map(SpecialUse::attribute).ifPresent(attributes::add);
+        listed.use().map(SpecialUse::attribute).ifPresent(attributes::add);
         return attributes;
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.imap.extension.notify;
 
+import io.culver.imap.protocol.Subtrees;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxName;
 import java.util.Set;
@@ -26,15 +27,14 @@ sealed interface MailboxFilter {
     }
 
     /** {@code "subtree" SP one-or-more-mailbox} */
-    record Subtree(Set<MailboxName> tops) implements MailboxFilter {
+    record Subtree(Set<MailboxName> tops, Subtrees shown) implements MailboxFilter {
         public Subtree {
             tops = Set.copyOf(tops);
         }
 
         @Override
         public boolean includes(ListedMailbox mailbox) {
-            MailboxName name = mailbox.name();
-            return tops.contains(name) || tops.stream().anyMatch(name::isBelow);
+            return shown.contain(mailbox.name());
         }
     }
 

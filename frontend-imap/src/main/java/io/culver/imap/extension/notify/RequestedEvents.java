@@ -67,7 +67,7 @@ record RequestedEvents(OfSelected selected, List<Group> groups) {
                         concerned.add(new Group(named, group.events()));
                     }
                 }
-                case MailboxFilter.Subtree(var tops) -> {
+                case MailboxFilter.Subtree(var tops, _) -> {
                     if (tops.stream().anyMatch(RequestedEvents::isOfOthers)) {
                         concerned.add(group);
                     }

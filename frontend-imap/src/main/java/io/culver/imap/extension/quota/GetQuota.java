@@ -30,7 +30,8 @@ final class GetQuota implements Command.Authenticated<GetQuota.Request> {
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
         try {
-            Quota quota = state.account().quota(request.root());
+            Quota quota =
+                    state.account().quota(QuotaRoots.toStored(request.root(), state.session()));
             out.send(new QuotaResponse(request.root(), quota));
             return Reply.ok("GETQUOTA completed");
         } catch (MailException refusal) {

@@ -27,8 +27,9 @@ final class GetQuotaRoot implements Command.Authenticated<GetQuotaRoot.Request> 
 
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
-        String root = state.account().quotaRoot(request.mailbox());
-        Quota quota = state.account().quota(root);
+        String stored = state.account().quotaRoot(request.mailbox());
+        Quota quota = state.account().quota(stored);
+        String root = QuotaRoots.toShown(stored, state.session());
         // Thunderbird misreads the line after a QUOTA response without resources.
         boolean isLimited = !quota.limits().amounts().isEmpty();
         out.send(line -> {

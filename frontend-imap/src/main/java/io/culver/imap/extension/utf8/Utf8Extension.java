@@ -8,7 +8,7 @@ import io.culver.imap.protocol.Grammar;
 public final class Utf8Extension implements Extension {
     @Override
     public void extend(Grammar grammar) {
-        grammar.capability("UTF8=ACCEPT")
+        grammar.capability("UTF8=ACCEPT", Enableable.UTF8_ACCEPT::isOffered)
                 .enable(Enableable.UTF8_ACCEPT)
                 .appendForm(new AppendUtf8());
     }

@@ -3,13 +3,14 @@ package io.culver.imap.extension.xlist;
 import io.culver.imap.base.ListPattern;
 import io.culver.imap.base.ListResponse;
 import io.culver.imap.base.MailboxTree;
+import io.culver.imap.base.MailboxTree.Node;
 import io.culver.imap.protocol.Command;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
-import io.culver.model.ListedMailbox;
+import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,15 +40,16 @@ final class Xlist implements Command.Authenticated<Xlist.Request> {
         if (pattern.equals(ListPattern.EMPTY)) {
             out.send(ListResponse.separator("XLIST"));
         }
-        var tree = new MailboxTree(state.account().mailboxes());
-        for (ListedMailbox mailbox : tree.mailboxes()) {
+        var tree = MailboxTree.of(state);
+        char separator = state.session().names().separator();
+        for (Node mailbox : tree.nodes()) {
             boolean isNoselect = tree.isNoselect(mailbox);
-            if ((mailbox.id().isPresent() || isNoselect) && pattern.matches(mailbox.name())) {
+            if ((mailbox.exists() || isNoselect) && pattern.matches(mailbox.name(), separator)) {
                 List<String> attributes = new ArrayList<>();
                 if (isNoselect) {
                     attributes.add("\\Noselect");
                 }
-                attributes.add(tree.childAttribute(mailbox.name()));
+                attributes.add(tree.childAttribute(mailbox));
                 attributes.addAll(uses(mailbox));
                 out.send(ListResponse.of("XLIST", attributes, mailbox.name()));
             }
@@ -55,8 +57,8 @@ final class Xlist implements Command.Authenticated<Xlist.Request> {
         return Reply.ok("XLIST completed");
     }
 
-    private static List<String> uses(ListedMailbox mailbox) {
-        return mailbox.name().isInbox()
+    private static List<String> uses(Node mailbox) {
+        return mailbox.name().equals(MailboxName.INBOX.value())
                 ? List.of("\\Inbox")
                 : mailbox.use().map(Xlist::names).orElse(List.of());
     }

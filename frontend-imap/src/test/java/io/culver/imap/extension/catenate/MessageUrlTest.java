@@ -3,6 +3,7 @@ package io.culver.imap.extension.catenate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.Uid;
 import io.culver.model.UidValidity;
 import java.util.Optional;
@@ -31,7 +32,7 @@ class MessageUrlTest {
                                 Optional.ofNullable(validity).map(UidValidity::new),
                                 new Uid(20),
                                 section)),
-                MessageUrl.parse(url));
+                MessageUrl.parse(url, NameForm.STANDARD));
     }
 
     @ParameterizedTest
@@ -56,6 +57,6 @@ class MessageUrlTest {
                 "/INBOX/;UID=20;URLAUTH=anonymous"
             })
     void rejectsOtherUrls(String url) {
-        assertEquals(Optional.empty(), MessageUrl.parse(url));
+        assertEquals(Optional.empty(), MessageUrl.parse(url, NameForm.STANDARD));
     }
 }

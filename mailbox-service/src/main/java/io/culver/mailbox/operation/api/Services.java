@@ -4,6 +4,7 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.objects.ObjectCommands;
+import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -12,6 +13,7 @@ import java.util.Optional;
 /** The objects of a mailbox node that operations work on. */
 public record Services(
         Accounts accounts,
+        MailSettings mailSettings,
         RevokedLogins logins,
         RestoreMail restoreMail,
         DialogueFollowers dialogues,
