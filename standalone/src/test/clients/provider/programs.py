@@ -133,6 +133,7 @@ class ThunderbirdWithCondstore(Program):
         wait_until(lambda: len(self.program.folders()) > 4, "the folders are listed")
 
     def synchronize(self) -> None:
+        self.program.disconnect()
         self.program.discover()
         for folder in self.program.folders():
             self.program.load(folder)

@@ -6,7 +6,7 @@ let server;
 let isLoaded = false;
 
 const pane = () => window.document.getElementById('tabmail').currentAbout3Pane;
-const folder = path => path.includes('://') ? MailServices.folderLookup.getFolderForURL(path) : path
+const folder = path => path
     .split('/')
     .reduce((parent, name) => parent?.subFolders.find(child => child.name === name), server.rootFolder);
 const subject = header => header.mime2DecodedSubject;
@@ -51,7 +51,7 @@ function addServer(type, host, port, user, certificate) {
     const known = Cc['@mozilla.org/security/x509certdb;1'].getService(Ci.nsIX509CertDB);
     const trusted = Cc['@mozilla.org/security/certoverride;1'].getService(Ci.nsICertOverrideService);
     const shown = known.constructX509FromBase64(certificate.replace(/-----.*-----|\s/g, ''));
-    trusted.rememberValidityOverride(host, port, {}, shown, true);
+    trusted.rememberValidityOverride(host, port, {}, shown, false);
     server = MailServices.accounts.createIncomingServer(user, host, type);
     server.port = port;
 }
@@ -93,6 +93,32 @@ globalThis.session = {
         server.performExpand(window.msgWindow);
     },
 
+    /** Uses the account of an earlier start. */
+    resume(password) {
+        server = MailServices.accounts.allServers.find(it => it.type === 'imap');
+        server.password = password;
+        server.performExpand(window.msgWindow);
+    },
+
+    /** The paths of all folders. */
+    folders() {
+        const path = it => (it.parent.isServer ? it.name : `${path(it.parent)}/${it.name}`);
+        return server.rootFolder.descendants.map(path).sort();
+    },
+
+    /** Looks for new messages in a folder, and returns how many it has then. */
+    update: path => new Promise(resolve => {
+        const updated = folder(path).QueryInterface(Ci.nsIMsgImapMailFolder);
+        const OnStopRunningUrl = () => resolve(updated.getTotalMessages(false));
+        updated.updateFolderWithListener(window.msgWindow, { OnStartRunningUrl() {}, OnStopRunningUrl });
+    }),
+
+    /** Lists the folders of the server again, as expanding the account does. */
+    discover: () => new Promise(resolve => {
+        const listener = { OnStartRunningUrl() {}, OnStopRunningUrl: () => resolve() };
+        MailServices.imap.discoverAllFolders(server.rootFolder, listener, window.msgWindow);
+    }),
+
     /** Enters a name on the page of the identity provider. Returns false until it is loaded. */
     enterName(name) {
         const page = [...Services.wm.getEnumerator(null)]
@@ -130,15 +156,7 @@ globalThis.session = {
 
     has: path => Boolean(folder(path)),
 
-    /** The URIs of all folders that can have messages. A URI can stand for a path. */
-    folders: () => server.rootFolder.descendants.filter(it => !it.noSelect).map(it => it.URI),
-
-    /** Connects anew and lists the folders, as after a start. */
-    discover: () => new Promise(resolve => {
-        server.closeCachedConnections();
-        const listener = { OnStartRunningUrl() {}, OnStopRunningUrl: () => resolve() };
-        MailServices.imap.discoverAllFolders(server.rootFolder, listener, window.msgWindow);
-    }),
+    disconnect: () => server.closeCachedConnections(),
 
     /** The UIDs of the messages that are on the disk. */
     offline: path => [...folder(path).messages].filter(it => it.flags & Ci.nsMsgMessageFlags.Offline).map(it => it.messageKey),

@@ -144,15 +144,22 @@ final class MailParts {
     }
 
     List<BindableService> forOperators(DialogueFollowers dialogues) {
+        var settings = new MailSettings(accounts, owners, uidls, node.random());
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
                         new Services(
-                                accounts, revokedLogins, restoreMail, uidls, dialogues, objects),
+                                accounts,
+                                settings,
+                                revokedLogins,
+                                restoreMail,
+                                uidls,
+                                dialogues,
+                                objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,
-                        new MailSettings(accounts, owners, uidls, node.random()),
+                        settings,
                         new VerifyAccount(owners, store, damages),
                         restoreMail,
                         new AccountHistory(owners, groups),

@@ -2,6 +2,7 @@ package io.culver.imap.protocol;
 
 import io.culver.imap.admission.UserConnection;
 import io.culver.imap.store.Account;
+import io.culver.model.NameForm;
 import io.culver.model.Progress;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class Session {
     private static final class LoginState {
         private final Set<Enableable> enabled = new HashSet<>();
         private final ResponseOptions responseOptions = new ResponseOptions();
+        private Optional<NameForm> names = Optional.empty();
         private UserConnection connection = UserConnection.UNLIMITED;
         private Runnable onLogout = () -> {};
         private NotificationPolicy notifications = NotificationPolicy.WITH_COMMANDS;
@@ -254,6 +256,16 @@ public final class Session {
 
     public boolean isEnabled(Enableable feature) {
         return login.enabled.contains(feature);
+    }
+
+    /** The form of mailbox names: the server's, until the user's is known. */
+    public NameForm names() {
+        return login.names.orElse(grammar.names());
+    }
+
+    /** Sets the form of mailbox names until the session is reset. */
+    public void setNames(NameForm names) {
+        login.names = names.equals(grammar.names()) ? Optional.empty() : Optional.of(names);
     }
 
     /** Whether the session uses IMAP4rev2, instead of IMAP4rev1. RFC 9051 §A */

@@ -80,6 +80,7 @@ public final class Settings implements AutoCloseable {
                         ServerSettings.class,
                         ImapSettings.class,
                         Pop3Settings.class,
+                        NameSettings.class,
                         LmtpSettings.class,
                         SieveSettings.class,
                         LoginSettings.class,
@@ -117,6 +118,10 @@ public final class Settings implements AutoCloseable {
 
     public Pop3Settings pop3() {
         return bound(Pop3Settings.class);
+    }
+
+    public NameSettings names() {
+        return bound(NameSettings.class);
     }
 
     public LmtpSettings lmtp() {

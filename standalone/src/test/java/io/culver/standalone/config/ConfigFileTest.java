@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.NameForm;
+import io.culver.model.NamespaceNames;
 import io.culver.model.QuotaLimits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +40,7 @@ class ConfigFileTest {
                 reject-over-quota: true
                 relay: r
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
+              names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
@@ -166,6 +169,26 @@ class ConfigFileTest {
             assertEquals(
                     new Pop3Settings(false, 1110, 1995, "%08Xu%08Xv", "", false), settings.pop3());
             assertEquals(new SieveSettings(false, 4190), settings.sieve());
+        }
+    }
+
+    @Test
+    void keysOfNamesMakeTheirForm() throws IOException {
+        try (Settings settings = Settings.of(Map.of())) {
+            assertEquals(NameForm.STANDARD, settings.names().form());
+        }
+        try (Settings settings =
+                Settings.of(
+                        ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL)))) {
+            assertEquals(
+                    new NameForm('.', "INBOX.", false, new NamespaceNames("user", "public", false)),
+                    settings.names().form());
+        }
+        try (Settings settings = Settings.of(Map.of("culver.names.prefix", "INBOX."))) {
+            assertEquals(
+                    "culver.names: the prefix INBOX. must end with the separator /",
+                    assertThrows(ConfigurationException.class, settings.names()::form)
+                            .getMessage());
         }
     }
 

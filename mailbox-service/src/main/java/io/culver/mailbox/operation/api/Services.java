@@ -5,6 +5,7 @@ import io.culver.accounts.session.RevokedLogins;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.objects.ObjectCommands;
+import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -13,6 +14,7 @@ import java.util.Optional;
 /** The objects of a mailbox node that operations work on. */
 public record Services(
         Accounts accounts,
+        MailSettings mailSettings,
         RevokedLogins logins,
         RestoreMail restoreMail,
         AccountUidls uidls,
