@@ -8,7 +8,7 @@ import subprocess
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from judge import same, true
+from judge import true
 
 from .servers import PASSWORD, Culver, Dovecot, MailServer, new_trial
 
@@ -71,7 +71,7 @@ def main() -> None:
                         true(b"0 left out" in program.stdout.readline(), "an account is imported")
                     program.kill()
                 with trial.step("open what is whole"):
-                    same(1, trial.start(*culver.command("account", "open", "--all")).wait(), "the exit code")
+                    true(trial.start(*culver.command("account", "open", "--all")).wait() == 1, "the command ends with 1")
                     opened = count_open(old, culver, users)
                     print(f"    {opened} are open and whole; the others get a temporary answer", flush=True)
                     true(len(users) // 2 <= opened < len(users), "about half of them are open")
@@ -85,7 +85,7 @@ def main() -> None:
             with trial.step("open all"):
                 culver.run("account", "open", "--all")
             with trial.step("all are whole"):
-                same(len(users), count_open(old, culver, users), "the open accounts")
+                true(count_open(old, culver, users) == len(users), "all accounts are open")
         shutil.rmtree(trial.scratch.parent, ignore_errors=True)
 
 

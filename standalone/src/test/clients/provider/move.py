@@ -29,7 +29,8 @@ def go_on(programs: list[Program], server: MailServer, first_octets: dict[str, i
         program.synchronize()
         octets, after = program.switch.take_octets(), program.messages()
         print(f"    {program.name}: {octets:,} octets from {server.name}; {first_octets[program.name]:,} at first", flush=True)
-        same((0, 1), (len(before - after), len(after - before)), f"the messages that {program.name} has lost and got")
+        same([], before - after, f"the messages that {program.name} has lost")
+        same([1], [len(after - before)], f"the number of messages that {program.name} has got")
         true(octets < 50_000 + first_octets[program.name] / 10, f"{program.name} has loaded little")
         if isinstance(program, ThunderbirdWithCondstore):
             same([str(uid_next - 1)], sorted(set(program.loads()[loads:])), "the UIDs that Thunderbird has loaded")
@@ -48,6 +49,7 @@ def main() -> None:
             importing = [*culver.import_words(old), f"--user={USER}", f"--account={USER}"]
             with trial.step(f"fill {old.name}"):
                 old.fill(names, each)
+                old.fill([options.prefix + "Trash"], 0)
             with trial.step("the first run"):
                 culver.run("account", "add", USER, f"--password={PASSWORD}")
                 began = time.monotonic()
@@ -60,7 +62,8 @@ def main() -> None:
                 with trial.step(f"{program.name} loads all"):
                     program.synchronize()
                     first_octets[program.name] = program.switch.take_octets()
-                    same(1 + each * (1 if isinstance(program, Getmail) else len(names)), len(program.messages()), "its messages")
+                    wanted = 1 + each * (1 if isinstance(program, Getmail) else len(names))
+                    same([wanted], [len(program.messages())], "the number of its messages")
             with trial.step("the last run, and the opening"):
                 culver.run(*importing)
                 culver.run("account", "open", USER)
@@ -68,6 +71,7 @@ def main() -> None:
                 go_on(programs, culver, first_octets)
             with trial.step(f"all go on at {old.name}"):
                 old.take_back(culver)
+                same(culver.status("INBOX", "MESSAGES UIDNEXT"), old.status("INBOX", "MESSAGES UIDNEXT"), "the status of INBOX")
                 go_on(programs, old, first_octets)
             thunderbird.program.quit()
         shutil.rmtree(trial.scratch.parent, ignore_errors=True)

@@ -157,7 +157,8 @@ class Dovecot(MailServer):
     def take_back(self, culver: MailServer) -> None:
         """The way back of the manual."""
         settings = f"""imapc_host=localhost imapc_port={culver.imap} imapc_ssl=imaps imapc_user={USER} imapc_password={PASSWORD}
-            imapc_features=modseq ssl_client_ca_file={self.certificate} imapc_list_prefix={self.prefix.rstrip(".")}"""
+            imapc_features=modseq ssl_client_ca_file={self.certificate}"""
+        settings += " imapc_list_prefix=INBOX namespace/inbox/prefix=" if self.prefix else ""
         options = [word for setting in settings.split() for word in ("-o", setting)]
         self.trial.run("doveadm", "-c", self.configuration, *options, "sync", "-1", "-R", "-u", USER, "imapc:", timeout=HOUR)
 

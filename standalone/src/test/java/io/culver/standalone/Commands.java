@@ -74,16 +74,16 @@ final class Commands {
         PrintStream before = System.err;
         System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            return String.join("\n", run(exit, arguments))
-                    + "\n"
-                    + output.toString(StandardCharsets.UTF_8);
+            return String.join("\n", run(exit, arguments)) + "\n" + withoutLog(output);
         } catch (AssertionError otherCode) {
-            throw new AssertionError(
-                    output.toString(StandardCharsets.UTF_8).replaceAll(".* INFO .*\n", ""),
-                    otherCode);
+            throw new AssertionError(withoutLog(output), otherCode);
         } finally {
             System.setErr(before);
         }
+    }
+
+    private static String withoutLog(ByteArrayOutputStream output) {
+        return output.toString(StandardCharsets.UTF_8).replaceAll("\\S+Z INFO .*\n", "");
     }
 
     /** Runs a command that must fail with one line on standard error that contains the text. */
