@@ -24,6 +24,6 @@ with Trial("mpop") as trial:
     )
 
     def fetch(deletes: bool) -> None:
-        trial.run("mpop", "--file", config, "--keep", "off" if deletes else "on")
+        trial.run("mpop", "--file", config, "--keep=off" if deletes else "--keep=on")
 
     pop3.download(trial, inbox, fetch, near.messages, ["Received"])
