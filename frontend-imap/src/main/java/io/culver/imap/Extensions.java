@@ -66,6 +66,7 @@ import io.culver.model.sieve.ScriptLanguage;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The base protocol and the extensions that this server supports. */
 final class Extensions {
@@ -80,11 +81,18 @@ final class Extensions {
             LimitHits hits,
             Clock clock,
             MeterRegistry meters) {
+        Stream<Extension> base =
+                Stream.of(
+                        new Imap4Rev1(config.login(), store, admission, hits, meters),
+                        new FetchItems(),
+                        new SearchKeys(),
+                        new Imap4Rev2());
+        return Stream.concat(base, optional(config, store, hits, clock).stream()).toList();
+    }
+
+    private static List<Extension> optional(
+            ImapConfig config, MailStore store, LimitHits hits, Clock clock) {
         return List.of(
-                new Imap4Rev1(config.login(), store, admission, hits, meters),
-                new FetchItems(),
-                new SearchKeys(),
-                new Imap4Rev2(),
                 new AclExtension(),
                 new AppendlimitExtension(config.uploads().message()),
                 new BinaryExtension(),

@@ -18,6 +18,7 @@ import io.culver.proto.client.Backoff;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.routing.Nodes;
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
 import java.io.UncheckedIOException;
@@ -62,11 +63,8 @@ public final class ImapFrontend implements AutoCloseable {
             MeterRegistry meters,
             Tracer tracer) {
         timer = Executors.newSingleThreadScheduledExecutor();
-        var backoff =
-                new Backoff(
-                        Backoff::park,
-                        random,
-                        meters.counter("imap_call_retries_total")::increment);
+        Counter retries = meters.counter("imap_call_retries_total");
+        var backoff = new Backoff(Backoff::park, random, retries::increment);
         store =
                 new GrpcMailStore(
                         services, opIds, backoff, timer, new OwnThrottle(clock, random), meters);

@@ -11,6 +11,7 @@ import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.BeginAttemptRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
+import io.culver.proto.mailbox.v1.FollowRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
@@ -20,6 +21,7 @@ import io.culver.proto.mailbox.v1.PastLogins;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
+import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.storage.v1.CheckpointProto;
@@ -65,6 +67,8 @@ class ContractTest {
                     FindIndexRequest.getDescriptor().getFile(),
                     ListSessionsRequest.getDescriptor().getFile(),
                     KnownDialogueRules.getDescriptor().getFile(),
+                    FollowRequest.getDescriptor().getFile(),
+                    UidlsRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),

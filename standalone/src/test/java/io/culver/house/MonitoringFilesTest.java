@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 /** The files for Prometheus and Grafana fit the metrics and the pages for operators. */
 class MonitoringFilesTest {
     private static final Pattern METRIC =
-            Pattern.compile("\\b(?:culver|imap|lmtp|rpc|search|disk)_[a-z_]+\\b(?!\\()");
+            Pattern.compile("\\b(?:culver|imap|lmtp|pop3|rpc|search|disk)_[a-z_]+\\b(?!\\()");
     private static final Pattern ROW =
-            Pattern.compile("(?m)^\\| `([a-z_]+)`(?:, `([a-z_]+)`)? \\|");
+            Pattern.compile("(?m)^\\| `([a-z3_]+)`(?:, `([a-z_]+)`)? \\|");
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
     private static final Pattern LISTED = Pattern.compile("\\b(Culver[A-Z]\\w+)");
     private static final Pattern RUNBOOK = Pattern.compile("runbook: docs/([\\w.]+)#(\\S+)");

@@ -17,11 +17,14 @@ import io.culver.imap.limits.DrainConfig;
 import io.culver.imap.limits.MessageLimitConfig;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.limits.UploadConfig;
+import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.model.Network;
+import io.culver.model.UidlFormat;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.proto.log.AuditLine;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.Pop3Client;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -161,6 +164,19 @@ class ProxyProtocolTest {
             assertTrue(greeting.startsWith("* BYE [LIMIT]"), greeting);
             assertTrue(client.readsEnd());
         }
+    }
+
+    @Test
+    void pop3CountsTheClientToo() throws IOException {
+        InetSocketAddress pop3 =
+                host.servePop3(
+                        false, new Pop3Config(UidlFormat.parse("%u"), Optional.empty(), false));
+        var socket = new Socket(pop3.getAddress(), pop3.getPort());
+        socket.getOutputStream().write(version1("192.0.2.110"));
+        try (var client = new Pop3Client(socket)) {
+            client.play("C: QUIT\nS: +OK");
+        }
+        assertRefusesAnotherFrom(version1("192.0.2.110"));
     }
 
     /** Each element has two headers that name the same client. */

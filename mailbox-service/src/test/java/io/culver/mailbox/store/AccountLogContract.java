@@ -429,41 +429,6 @@ public abstract class AccountLogContract {
         assertEquals(List.of(), log().entries(other, ModSeq.ZERO, ALL));
     }
 
-    @Test
-    void aRestartReplacesAllEntriesAndCanBeRepeated() {
-        Head before = appended(Head.EMPTY, commit("one", "two"));
-        Commit only = commit("only");
-        Head next = Head.restarted(only, checkpoint(5_000), Head.Status.FOLLOWING);
-
-        assertTrue(log().restart(account, before, only, next));
-        assertTrue(log().restart(account, before, only, next));
-
-        assertEquals(Optional.of(next), log().head(account));
-        assertEquals(
-                List.of(entry(5_000, only, "only")), log().entries(account, next.floor(), ALL));
-        refused(MailError.UNAVAILABLE, () -> log().append(account, next, commit("early")));
-
-        Commit last = commit("last");
-        Head open = Head.restarted(last, checkpoint(5_001), Head.Status.OPEN);
-        assertTrue(log().restart(account, next, last, open));
-        var _ = appended(open, commit("new"));
-        assertEquals(List.of(5_001L, 5_002L), seqs(log().entries(account, open.floor(), ALL)));
-    }
-
-    @Test
-    void aRestartLosesAgainstAnAppendAndAgainstDeletion() {
-        Commit only = commit("only");
-        Head next = Head.restarted(only, checkpoint(9), Head.Status.FOLLOWING);
-        Head delivered = appended(Head.EMPTY, commit("mail"));
-
-        assertFalse(log().restart(account, Head.EMPTY, only, next));
-        assertEquals(Optional.of(delivered), log().head(account));
-
-        log().close(account);
-        assertFalse(log().restart(account, delivered, only, next));
-        assertTrue(log().head(account).orElseThrow().isClosed());
-    }
-
     private List<CommitId> appendWithRetries(int count) {
         Head head = log().head(account).orElseThrow();
         Stream.Builder<CommitId> written = Stream.builder();

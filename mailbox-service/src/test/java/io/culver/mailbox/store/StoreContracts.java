@@ -20,6 +20,14 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class Restarts extends RestartContract {
+        @Override
+        protected AccountLog log() {
+            return store().accountLog();
+        }
+    }
+
+    @Nested
     class Outlines extends OutlineContract {
         @Override
         protected AccountLog log() {

@@ -174,7 +174,7 @@ class CqlRulesTest {
             if (isLog) {
                 assertTrue(source.contains(".addStatement(condition)"));
                 assertEquals(
-                        3,
+                        4,
                         Pattern.compile(
                                         "client\\.conditionally(UnlessUnresponsive)?\\(\\s*(batch|conditionalBatch)")
                                 .matcher(source)
