@@ -33,6 +33,7 @@ class Thunderbird(Marionette):
             user_pref("mail.server.default.autosync_offline_stores", false);
             user_pref("mail.provider.suppress_dialog_on_startup", true);
             user_pref("mail.shell.checkDefaultClient", false);
+            user_pref("mailnews.database.global.indexer.enabled", false);
             user_pref("mailnews.start_page.enabled", false);
             user_pref("marionette.port", 0);
             user_pref("network.proxy.type", 1);

@@ -52,6 +52,8 @@ class Mbsync(Program):
             CertificateFile {self.trial.server.certificate}
             AuthMechs LOGIN
             UseNamespace no
+            # With Cyrus, it would stall in large folders.
+            DisableExtension COMPRESS=DEFLATE
 
             MaildirStore near
             Path {self.near}/
