@@ -186,10 +186,11 @@ class ClusterIT {
             rows.damageNewestMessage("bad-content");
         }
         for (String login : List.of("bad-entry", "bad-checkpoint")) {
-            try (ImapClient client = logIn(thirdPort, login)) {
-                assertEquals(DAMAGED, client.command("SELECT INBOX").status(), login);
-                assertEquals(DAMAGED, client.append("INBOX", MESSAGE).status(), login);
-                assertEquals(DAMAGED, client.command("CREATE new").status(), login);
+            try (ImapClient client = ImapClient.connect(CulverProcess.loopback(thirdPort))) {
+                var _ = client.read();
+                // The account's form of names is unknown.
+                String status = client.login(login, CulverProcess.PASSWORD).status();
+                assertTrue(status.startsWith("NO [UNAVAILABLE]"), status);
             }
         }
         try (ImapClient client = logIn(thirdPort, "bad-content")) {
