@@ -79,6 +79,7 @@
     <poi.version>5.5.1</poi.version>
     <progressbar.version>0.10.2</progressbar.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <re2j.version>1.8</re2j.version>
     <roaringbitmap.version>1.6.29</roaringbitmap.version>
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
@@ -258,6 +259,11 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.re2j</groupId>
+        <artifactId>re2j</artifactId>
+        <version>${re2j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.errorprone</groupId>

@@ -16,6 +16,10 @@
       <groupId>io.culver</groupId>
       <artifactId>culver-mail-model</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.re2j</groupId>
+      <artifactId>re2j</artifactId>
+    </dependency>
   </dependencies>
 
 </project>

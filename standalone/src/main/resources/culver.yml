@@ -73,6 +73,22 @@ culver:
     enabled: false
     # 0 picks a free port.
     port: 4190
+    # The other keys of this group are read where the role lmtp runs.
+    # Scripts for all users, which run before and after their own: a file, or a directory whose *.sieve files run
+    # in the order of their names. They are read at the start. Empty: none.
+    before: ""
+    after: ""
+    # The envelope sender of redirected mail: sender (unchanged, which fails SPF checks), recipient (the address
+    # to which the message came), an address, or "<>".
+    redirect-sender: sender
+    # To how many addresses a script may send notifications about one message, 0 to 32.
+    notifications: 4
+    # The header field in which the spam filter reports, for spamtest, such as X-Spam-Status. Empty: none.
+    spam-header: ""
+    # The score from which spamtest is 10, or 100 percent.
+    spam-score-max: 10
+    # The header field in which the virus scanner reports, for virustest, such as X-Virus-Status. Empty: none.
+    virus-header: ""
 
   login:
     # How clients may log in: SASL mechanisms, comma-separated, the same in front ends and mailbox nodes.

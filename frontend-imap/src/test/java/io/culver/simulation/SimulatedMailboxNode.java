@@ -1,12 +1,14 @@
 package io.culver.simulation;
 
 import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.grpc.ChangesGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
@@ -153,6 +155,13 @@ final class SimulatedMailboxNode implements AutoCloseable {
                                 scheduler.clock(),
                                 scheduler.random(),
                                 threads),
+                        new ActiveFilter(
+                                owners,
+                                new StoredGlobalScripts(
+                                        store.indexManifests(),
+                                        scheduler.clock(),
+                                        scheduler.random()),
+                                scheduler.clock()),
                         new FetchRows(owners),
                         describe,
                         new ReadContents(store, threads, damages),

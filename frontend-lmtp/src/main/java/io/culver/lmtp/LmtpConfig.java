@@ -1,5 +1,6 @@
 package io.culver.lmtp;
 
+import io.culver.lmtp.filter.FilterConfig;
 import io.culver.model.DataSize;
 import io.culver.model.Network;
 import java.net.InetSocketAddress;
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
  * @param proxies networks whose clients may report other clients by XCLIENT
  * @param rejectsOverQuota whether mail to a full account bounces; otherwise the MTA tries again
+ * @param filters what the operator has set for Sieve scripts
  */
 public record LmtpConfig(
         InetSocketAddress address,
@@ -27,7 +29,8 @@ public record LmtpConfig(
         Path directory,
         List<Network> balancers,
         List<Network> proxies,
-        boolean rejectsOverQuota) {
+        boolean rejectsOverQuota,
+        FilterConfig filters) {
 
     public LmtpConfig {
         balancers = List.copyOf(balancers);

@@ -59,8 +59,8 @@ public final class LmtpFrontend implements AutoCloseable {
         var calls = new Calls(ids, backoff);
         var store = new GrpcMailStore(services, calls);
         outbox = new Outbox(relay, meters);
-        filter = new SieveFilter(store, outbox, clock);
-        deliveries = new Deliveries(store, filter, config.rejectsOverQuota(), meters);
+        filter = new SieveFilter(config.filters(), store, outbox, clock);
+        deliveries = new Deliveries(filter, config.rejectsOverQuota(), meters);
         var dialogues = new DialogueRules(clock);
         ruleStreams = RuleStreams.open(services, dialogues);
         var sessions =

@@ -1,14 +1,19 @@
 package io.culver.lmtp;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import com.google.protobuf.ByteString;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.file.PrivateFiles;
+import io.culver.lmtp.filter.FilterConfig;
+import io.culver.lmtp.filter.RedirectSender;
 import io.culver.lmtp.grpc.GrpcMailStore;
 import io.culver.lmtp.store.MailStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
@@ -21,6 +26,7 @@ import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
+import io.culver.model.sieve.GlobalScripts;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
 import io.culver.proto.AnnotationCodec;
@@ -39,9 +45,14 @@ import io.culver.proto.mailbox.v1.SetMetadataRequest;
 import io.culver.proto.model.v1.ModelProto.MailboxSnapshot;
 import io.culver.proto.model.v1.ModelProto.Span;
 import io.culver.proto.routing.Nodes;
+import io.culver.sieve.delivery.Environment;
 import io.culver.testkit.net.LmtpClient;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -62,6 +73,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An LMTP server and a mailbox service with a memory store, in the test's own process. */
 final class DeliveryHost implements AutoCloseable {
@@ -82,6 +94,9 @@ final class DeliveryHost implements AutoCloseable {
     private Server server;
     private final LmtpFrontend frontend;
 
+    /** The methods of the mailbox service that were called. */
+    final List<String> calls = new CopyOnWriteArrayList<>();
+
     /** What filters have sent. */
     final KeptMail relay = new KeptMail();
 
@@ -96,6 +111,23 @@ final class DeliveryHost implements AutoCloseable {
     }
 
     DeliveryHost(Path directory, boolean rejectsOverQuota) throws IOException {
+        this(directory, rejectsOverQuota, filters("", new RedirectSender.Original()));
+    }
+
+    /**
+     * @param before a script for all users, as from a file; empty for none
+     */
+    static FilterConfig filters(String before, RedirectSender sender) {
+        return new FilterConfig(
+                before.isEmpty() ? List.of() : List.of(new FilterConfig.Script("file", before)),
+                List.of(),
+                new Environment(
+                        "mail.example.org", "", "", new Environment.Scanners("", 10, ""), 4),
+                sender);
+    }
+
+    DeliveryHost(Path directory, boolean rejectsOverQuota, FilterConfig filters)
+            throws IOException {
         incoming = PrivateFiles.createDirectories(directory.resolve("incoming"));
         socket = directory.resolve("lmtp");
         service =
@@ -124,7 +156,8 @@ final class DeliveryHost implements AutoCloseable {
                                 incoming,
                                 List.of(),
                                 List.of(Network.ofClient(InetAddress.getLoopbackAddress())),
-                                rejectsOverQuota),
+                                rejectsOverQuota,
+                                filters),
                         new PlainTransport(),
                         Nodes.one(channel),
                         relay,
@@ -137,6 +170,19 @@ final class DeliveryHost implements AutoCloseable {
         return InProcessServerBuilder.forName(name)
                 .executor(service.threads())
                 .addServices(service.services())
+                .intercept(
+                        new ServerInterceptor() {
+                            @Override
+                            public <Q, R> ServerCall.Listener<Q> interceptCall(
+                                    ServerCall<Q, R> call,
+                                    Metadata headers,
+                                    ServerCallHandler<Q, R> next) {
+                                calls.add(
+                                        String.valueOf(
+                                                call.getMethodDescriptor().getBareMethodName()));
+                                return next.startCall(call, headers);
+                            }
+                        })
                 .build()
                 .start();
     }
@@ -153,6 +199,18 @@ final class DeliveryHost implements AutoCloseable {
 
     LmtpClient connect() throws IOException {
         return new LmtpClient(frontend.address());
+    }
+
+    /** Delivers a message, whose lines end in LF, and checks that it is accepted. */
+    void deliver(String sender, String recipient, String message) throws IOException {
+        try (LmtpClient client = connect()) {
+            client.greet();
+            client.play(
+                    "C: MAIL FROM:<%s>\nS: 250\nC: RCPT TO:<%s>\nS: 250\nC: DATA\nS: 354"
+                            .formatted(sender, recipient));
+            client.send(message.replace("\r\n", "\n").replace("\n", "\r\n") + ".\r\n");
+            assertEquals("250 2.0.0 Delivered", client.reply());
+        }
     }
 
     /** Adds an account with these mailboxes. */
@@ -199,6 +257,12 @@ final class DeliveryHost implements AutoCloseable {
                                         .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
                                         .addAllAnnotations(AnnotationCodec.encodeChanges(changes))
                                         .build());
+    }
+
+    /** Stores a script for all users, before the service has read them. */
+    void setGlobalScript(GlobalScripts.Place place, String text) {
+        new StoredGlobalScripts(store.indexManifests(), Clock.systemUTC(), new SecureRandom())
+                .put(place, text);
     }
 
     private ByteString id(String login) {

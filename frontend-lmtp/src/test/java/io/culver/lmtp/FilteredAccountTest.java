@@ -20,6 +20,8 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
+import io.culver.model.sieve.AccountNeeds;
+import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.model.sieve.SeenIds;
 import java.io.ByteArrayInputStream;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What mail filters can read and change in an account. */
 class FilteredAccountTest {
+    private static final FilterOffer OFFER = new FilterOffer("", false, AccountNeeds.NONE);
     private static final MailboxName SPAM = new MailboxName("Filtered/Spam");
 
     @TempDir private Path directory;
@@ -105,7 +108,7 @@ class FilteredAccountTest {
 
     private DeliveryResult deliver() {
         return accounts.deliver(
-                ada, new OpId(UUID.randomUUID()), new Text("Subject: a\r\n", "\r\n"));
+                ada, new OpId(UUID.randomUUID()), new Text("Subject: a\r\n", "\r\n"), OFFER);
     }
 
     /** The node sends the script without waiting for the rest of the message. */
@@ -114,7 +117,7 @@ class FilteredAccountTest {
         host.setScript("ada@example.org", "keep;");
         var message = new Text(Collections.nCopies(100, "x".repeat(200_000)));
 
-        DeliveryResult result = accounts.deliver(ada, new OpId(UUID.randomUUID()), message);
+        DeliveryResult result = accounts.deliver(ada, new OpId(UUID.randomUUID()), message, OFFER);
 
         assertEquals("keep;", filter(result).script());
     }

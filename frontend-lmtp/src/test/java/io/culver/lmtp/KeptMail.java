@@ -1,16 +1,26 @@
 package io.culver.lmtp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.lmtp.relay.Relay;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /** A relay that keeps what it should send. */
 final class KeptMail implements Relay, Relay.Connection {
     /** Envelope and octets of each message. */
     final List<String> sent = new CopyOnWriteArrayList<>();
+
+    private final Semaphore forwarded = new Semaphore(0);
+
+    /** Waits until so many more messages are forwarded. */
+    void await(int count) throws InterruptedException {
+        assertTrue(forwarded.tryAcquire(count, 60, TimeUnit.SECONDS), sent::toString);
+    }
 
     @Override
     public Connection connect() {
@@ -28,6 +38,7 @@ final class KeptMail implements Relay, Relay.Connection {
         var text = new StringBuilder(mail.sender() + " to " + mail.recipient() + "\n");
         mail.message().read(octets -> text.append(new String(octets, ISO_8859_1)));
         sent.add(text.toString());
+        forwarded.release();
     }
 
     @Override

@@ -62,6 +62,11 @@ public final class UnicodeCasemap {
         return prepared.toString();
     }
 
+    /** The form in which one character is compared: in title case, and decomposed. RFC 5051 §2 */
+    public static String of(int point) {
+        return cached(point);
+    }
+
     private static String cached(int point) {
         if (point >= CACHE.length) {
             return prepared(point);

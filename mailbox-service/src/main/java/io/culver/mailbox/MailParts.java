@@ -5,11 +5,13 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.AccountMovesGrpcService;
 import io.culver.mailbox.grpc.AdministrationGrpcService;
 import io.culver.mailbox.grpc.ChangesGrpcService;
@@ -62,6 +64,7 @@ final class MailParts {
     private final Streaming streaming;
     private final NewMailNotices notices;
     private final DamagedContents damages;
+    private final StoredGlobalScripts globalScripts;
     private final Optional<ObjectCommands> objects;
     private final MessagesGrpcService.UseCases messages;
 
@@ -82,6 +85,8 @@ final class MailParts {
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         damages = new DamagedContents(node.meters());
+        globalScripts =
+                new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
         objects =
                 node.objects()
@@ -111,6 +116,7 @@ final class MailParts {
         var sortKeys = new SortKeys(describe, store, sortHeap, threads);
         return new MessagesGrpcService.UseCases(
                 new AppendMessages(owners, store, notices, node.clock(), node.random(), threads),
+                new ActiveFilter(owners, globalScripts, node.clock()),
                 new FetchRows(owners),
                 describe,
                 new ReadContents(store, threads, damages),
@@ -140,7 +146,13 @@ final class MailParts {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, dialogues, objects),
+                        new Services(
+                                accounts,
+                                revokedLogins,
+                                restoreMail,
+                                globalScripts,
+                                dialogues,
+                                objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,

@@ -1,7 +1,12 @@
 package io.culver.proto;
 
+import io.culver.model.sieve.AccountNeeds;
+import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
+import io.culver.model.sieve.GlobalScripts;
 import io.culver.proto.mailbox.v1.AccountFilter;
+import io.culver.proto.mailbox.v1.KnownGlobalScripts;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,6 +23,12 @@ public final class FilterCodec {
         account.included()
                 .forEach((name, text) -> message.addIncludedBuilder().setName(name).setText(text));
         account.mailboxes().forEach(it -> message.addMailboxes(MailboxCodec.encode(it)));
+        account.global()
+                .ifPresent(it ->
+                        message.getGlobalBuilder()
+                                .setVersion(it.version())
+                                .setBefore(it.before())
+                                .setAfter(it.after()));
         return message.build();
     }
 
@@ -31,6 +42,27 @@ public final class FilterCodec {
                                         AccountFilter.Script::getText)),
                 message.getMailboxesList().stream().map(MailboxCodec::decode).toList(),
                 NameCodec.mailboxName(message.getMailbox()),
-                Set.copyOf(message.getSeenList()));
+                Set.copyOf(message.getSeenList()),
+                message.hasGlobal() ? Optional.of(decode(message.getGlobal())) : Optional.empty());
+    }
+
+    private static GlobalScripts decode(AccountFilter.Global message) {
+        return new GlobalScripts(message.getVersion(), message.getBefore(), message.getAfter());
+    }
+
+    public static KnownGlobalScripts encode(FilterOffer offer) {
+        return KnownGlobalScripts.newBuilder()
+                .setVersion(offer.globalVersion())
+                .setNeedsFilter(offer.isNeeded())
+                .setNeedsMailboxes(offer.needs().mailboxes())
+                .setNeedsIncluded(offer.needs().scripts())
+                .build();
+    }
+
+    public static FilterOffer decode(KnownGlobalScripts message) {
+        return new FilterOffer(
+                message.getVersion(),
+                message.getNeedsFilter(),
+                new AccountNeeds(message.getNeedsMailboxes(), message.getNeedsIncluded()));
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.sieve;
 
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.sieve.extension.NotifyExtension;
 import io.culver.sieve.syntax.SieveException;
 import io.culver.sieve.syntax.SieveLimits;
 import java.util.Optional;
@@ -11,6 +12,11 @@ public final class SieveLanguage implements ScriptLanguage {
     @Override
     public Set<String> extensions() {
         return SieveScript.extensions();
+    }
+
+    @Override
+    public Set<String> notifyMethods() {
+        return Set.of(NotifyExtension.METHOD);
     }
 
     @Override

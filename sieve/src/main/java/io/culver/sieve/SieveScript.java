@@ -1,25 +1,25 @@
 package io.culver.sieve;
 
 import io.culver.sieve.base.BaseLanguage;
-import io.culver.sieve.delivery.Account;
-import io.culver.sieve.delivery.Delivery;
-import io.culver.sieve.delivery.Outcome;
 import io.culver.sieve.extension.BodyExtension;
 import io.culver.sieve.extension.DateExtension;
 import io.culver.sieve.extension.DuplicateExtension;
 import io.culver.sieve.extension.EditHeaderExtension;
+import io.culver.sieve.extension.EnvironmentExtension;
 import io.culver.sieve.extension.ImapFlagsExtension;
 import io.culver.sieve.extension.IncludeExtension;
 import io.culver.sieve.extension.MailboxExtension;
+import io.culver.sieve.extension.MimeExtension;
+import io.culver.sieve.extension.NotifyExtension;
 import io.culver.sieve.extension.RejectExtension;
+import io.culver.sieve.extension.SpamTestExtension;
 import io.culver.sieve.extension.VacationExtension;
 import io.culver.sieve.extension.VariablesExtension;
 import io.culver.sieve.language.Command;
 import io.culver.sieve.language.Compiler;
 import io.culver.sieve.language.Grammar;
-import io.culver.sieve.language.Run;
+import io.culver.sieve.language.Sequence;
 import io.culver.sieve.syntax.SieveException;
-import java.time.Clock;
 import java.util.List;
 import java.util.Set;
 
@@ -35,10 +35,14 @@ public final class SieveScript {
                             new DateExtension(),
                             new DuplicateExtension(),
                             new EditHeaderExtension(),
+                            new EnvironmentExtension(),
                             new ImapFlagsExtension(),
                             new IncludeExtension(),
                             new MailboxExtension(),
+                            new MimeExtension(),
+                            new NotifyExtension(),
                             new RejectExtension(),
+                            new SpamTestExtension(),
                             new VacationExtension(),
                             new VariablesExtension()));
 
@@ -62,14 +66,8 @@ public final class SieveScript {
         return GRAMMAR.capabilities();
     }
 
-    /**
-     * Decides what happens to a message.
-     *
-     * @param clock the time, and the user's time zone
-     * @throws SieveException if the script fails or exceeds a limit; then the message belongs in
-     *     INBOX
-     */
-    public Outcome run(Delivery delivery, Account account, Clock clock) {
-        return Run.of(commands, delivery, account, clock);
+    /** Runs the script, after those of a sequence that have run already. */
+    void runIn(Sequence sequence, boolean isGlobal) {
+        sequence.run(commands, isGlobal);
     }
 }

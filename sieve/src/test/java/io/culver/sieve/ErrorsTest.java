@@ -79,7 +79,7 @@ class ErrorsTest {
                     if header ["a" "b"] "c" {}      | 1:16 expected "," or "]" after a string, found a string
                     if header "a" :is "b" {}        | 1:15 tags must come before the other arguments
                     if header :is :is "a" "c" {}    | 1:15 :is is repeated
-                    if header :is :matches "a" "" {} | 1:4 a test has only one of :is, :contains, :matches, :count and :value
+                    if header :is :matches "a" "" {} | 1:4 a test has only one of :is, :contains, :matches, :regex, :count and :value
                     if header :comparator "x" "a" "" {} | 1:4 the comparator "x" is not supported
                     if header :comparator 1 "a" "" {} | 1:4 :comparator must be followed by a string
                     """)
@@ -137,6 +137,76 @@ class ErrorsTest {
         check(
                 Files.readString(Path.of("src/test/included/again.sieve")),
                 "3:58 the script \"again\" includes itself");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '\0',
+            textBlock =
+                    """
+                    (a          | lacks a closing parenthesis
+                    [a          | lacks a closing bracket
+                    []          | lacks a closing bracket
+                    *a          | has nothing that * could repeat
+                    (?i)a       | has nothing that ? could repeat
+                    ^+          | has nothing that + could repeat
+                    a{x}        | has braces without a count such as {2} or {2,5}
+                    a{2,1}      | needs counts that ascend, up to 1000
+                    a{1001}     | needs counts that ascend, up to 1000
+                    (a{99}){99} | is too large
+                    [z-a]       | has a range that descends
+                    [[:word:]]  | has the unknown class [:word:]
+                    [[:alpha]   | has a malformed class in brackets
+                    [[.ch.]]    | has the unknown collating element ch
+                    (a)\\1      | has a back reference, which is not supported
+                    a\\         | ends with a backslash
+                    """)
+    void regularExpressions(String pattern, String fault) {
+        String script =
+                "require \"regex\";\nif header :regex \"absent\" \"%s\" {}"
+                        .formatted(pattern.replace("\\", "\\\\"));
+        assertEquals(
+                Optional.of(
+                        "line 2, column 4: the regular expression %s: \"%s\""
+                                .formatted(fault, pattern)),
+                new SieveLanguage().error(script));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '\0',
+            textBlock =
+                    """
+                    regex        | if header :regex :comparator "i;ascii-numeric" "a" "b" {} | 2:4 this comparator needs: require "comparator-i;ascii-numeric"; at the beginning
+                    regex", "comparator-i;unicode-casemap | if header :regex :comparator "i;unicode-casemap" "a" "b" {} | 2:4 :regex takes only the comparators i;octet and i;ascii-casemap
+                    regex", "variables | set "p" "(";¶if header :regex "to" "${p}" {} | 3:1 the regular expression lacks a closing parenthesis: "("
+                    copy         | if header :regex "a" "b" {}            | 2:11 :regex needs: require "regex"; at the beginning
+                    variables    | set :quoteregex "a" "b";               | 2:5 :quoteregex needs: require "regex"; at the beginning
+                    variables    | set :encodeurl "a" "b";                | 2:5 :encodeurl needs: require "enotify"; at the beginning
+                    copy         | if exists :mime "a" {}                 | 2:11 :mime needs: require "mime"; at the beginning
+                    mime         | if exists :anychild "a" {}             | 2:4 :anychild needs :mime
+                    mime         | if header :type "a" "b" {}             | 2:4 :type, :subtype, :contenttype and :param need :mime
+                    mime         | if header :mime :type :subtype "a" "b" {} | 2:4 header has only one of :type, :subtype, :contenttype and :param
+                    foreverypart | foreverypart {} break;                 | 2:17 break is not inside a loop
+                    foreverypart | foreverypart { break :name "a"; }      | 2:16 break is not inside a loop named "a"
+                    foreverypart | foreverypart;                          | 2:1 foreverypart needs a block in braces
+                    extracttext  | extracttext "a";                       | 2:1 extracttext is not inside foreverypart
+                    spamtest     | if spamtest :percent "1" {}            | 2:13 :percent needs: require "spamtestplus"; at the beginning
+                    virustest    | if virustest ["1", "2"] {}             | 2:4 the value must be one string, not a list
+                    enotify      | notify :importance "0" "mailto:";      | 2:1 :importance must be "1", "2" or "3"
+                    enotify      | notify :from "me" "mailto:";           | 2:1 not an address: "me"
+                    enotify      | notify :options "a" "mailto:";         | 2:1 not an option such as name=value: "a"
+                    enotify      | notify "tel:1";                        | 2:1 cannot notify by this URI, as only mailto is supported: "tel:1"
+                    enotify      | notify "mailto:me";                    | 2:1 cannot notify by this URI, as "me" is no address: "mailto:me"
+                    enotify      | notify "mailto:a%0Ab@c.d";             | 2:1 cannot notify by this URI, as "a b@c.d" is no address: "mailto:a%0Ab@c.d"
+                    enotify      | notify "mailto:?body=5%";              | 2:1 cannot notify by this URI, as "%" must be percent-encoded: "mailto:?body=5%"
+                    enotify      | notify "mailto:?a%0Ab=c";              | 2:1 cannot notify by this URI, as "a%0Ab=c" is no header field: "mailto:?a%0Ab=c"
+                    enotify      | notify "mailto:?body=a&Body=b";        | 2:1 cannot notify by this URI, as Body is repeated: "mailto:?body=a&Body=b"
+                    """)
+    void withExtension(String extension, String script, String error) {
+        check("require [\"" + extension + "\"];¶" + script, error);
     }
 
     private static void check(String script, String error) {

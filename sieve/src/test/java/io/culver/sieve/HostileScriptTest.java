@@ -14,7 +14,8 @@ class HostileScriptTest {
             """
             require ["fileinto", "variables", "include", "editheader", "body", "imap4flags",
               "relational", "duplicate", "encoded-character",
-              "date"];
+              "date", "regex", "mime", "foreverypart", "extracttext", "enotify", "spamtest",
+              "comparator-i;unicode-casemap"];
             """;
 
     private static final String TOO_LONG = "the script takes too long";
@@ -97,6 +98,104 @@ class HostileScriptTest {
                         "if date \"Subject\" \"year\" \"x\" {}".repeat(4000),
                         TOO_LONG),
                 ends("fields", fields, "if exists \"Y\" {}".repeat(4000), TOO_LONG));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> regularExpressions() {
+        String plain = "Subject: " + "a".repeat(100) + "\r\n\r\n";
+        return Stream.of(
+                ends("backtracking", regex("^(a+)+(a|aa)*b"), "store INBOX"),
+                ends("many states", regex("[ab]{900}[ab]{900}c"), TOO_LONG),
+                ends("long word", regex("a".repeat(9000) + "b"), TOO_LONG),
+                ends(
+                        "many words",
+                        plain,
+                        regex(each(1000, "word%d").replace('\n', '|')),
+                        "store INBOX"),
+                ends("too long", regex("a".repeat(10_000)), "is too large"),
+                ends("counts", regex("((a{1000}){1000}){1000}"), "is too large"),
+                ends("parentheses", regex("(".repeat(50_000)), "levels of parentheses"),
+                ends("stars", regex("a" + "*".repeat(50_000)), "repetitions in a row"),
+                ends("deepest search", plain, regex("a?".repeat(2490)), "discard"),
+                ends("deepest count", plain, regex("a{0,1000}"), "discard"),
+                ends("most groups", plain, regex("(a*)".repeat(600)), "discard"),
+                ends("compiling", plain, each(1000, regex("b{999}%d")), TOO_LONG));
+    }
+
+    private static String regex(String pattern) {
+        return "if header :regex \"Subject\" \"" + pattern + "\" { discard; }";
+    }
+
+    @TestFactory
+    Stream<DynamicTest> parts() {
+        String deep = each(150, "Content-Type: multipart/mixed; boundary=b%1$d.\r\n\r\n--b%1$d.\r");
+        String many =
+                multipart(
+                        ("Content-Type: text/plain; name=a.txt\r\n\r\n" + "a".repeat(5000)), 9997);
+        String last =
+                "foreverypart { extracttext :first 9 \"a\"; if header :mime :param \"name\" \"Content-Type\" \"a.exe\" { fileinto \"${a}\"; } }";
+        String headers = multipart("X: x\r\n".repeat(9000), 400);
+        return Stream.of(
+                ends(
+                        "deep",
+                        deep,
+                        "foreverypart { set \"a\" \"${a}x\"; } set :length \"a\" \"${a}\"; fileinto \"${a}\";",
+                        "store 100"),
+                ends("nested loops", deep, "foreverypart {".repeat(30) + "}".repeat(30), TOO_LONG),
+                ends(
+                        "work in loops",
+                        deep,
+                        "foreverypart {".repeat(9) + "redirect \"a@b.c\";" + "}".repeat(9),
+                        TOO_LONG),
+                ends("10,000 parts in 50 MB", many, last, "store last"),
+                ends(
+                        "reading again",
+                        many,
+                        "foreverypart { extracttext \"a\"; extracttext \"a\"; }",
+                        TOO_LONG),
+                ends(
+                        "all headers",
+                        many,
+                        "if exists :mime :anychild \"Y\" {}".repeat(4000),
+                        TOO_LONG),
+                ends(
+                        "long headers",
+                        headers,
+                        "if exists :mime :anychild [\"X\", \"Y\"] {}".repeat(99),
+                        TOO_LONG));
+    }
+
+    /** Equal parts, and a last one with a program. */
+    private static String multipart(String part, int count) {
+        return "Content-Type: multipart/mixed; boundary=b\r\n\r\n"
+                + ("--b\r\n" + part + "\r\n").repeat(count)
+                + "--b\r\nContent-Type: text/plain; name=a.exe\r\n\r\nlast\r\n--b--\r\n";
+    }
+
+    @TestFactory
+    Stream<DynamicTest> otherExtensions() {
+        String ligatures = "\r\n" + "\uFDFA".repeat(300_000);
+        String padded =
+                "X-Spam-Status: No\r\n" + "X: x\r\n".repeat(10_000) + "X-Spam-Status: Yes\r\n\r\n";
+        return Stream.of(
+                ends(
+                        "decomposing",
+                        ligatures,
+                        "if body :raw :comparator \"i;unicode-casemap\" \"x\" {}",
+                        "too long for i;unicode-casemap"),
+                ends(
+                        "verdict beyond the header",
+                        padded,
+                        "if spamtest \"0\" { discard; }",
+                        "discard"),
+                ends(
+                        "notifications",
+                        each(5, "notify \"mailto:%d@b.c\";"),
+                        "more than 4 addresses"),
+                ends(
+                        "recipients",
+                        "notify \"mailto:" + "a@b.c,".repeat(9000) + "\";",
+                        "more than 32 addresses or fields"));
     }
 
     private static String set(String value) {

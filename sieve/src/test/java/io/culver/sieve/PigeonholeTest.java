@@ -47,7 +47,15 @@ class PigeonholeTest {
                 log_path = /dev/stderr
                 plugin {
                   sieve = file:/nonexistent/sieve
-                  sieve_extensions = +editheader +vacation-seconds
+                  sieve_extensions = +editheader +vacation-seconds +spamtest +spamtestplus +virustest
+                  sieve_spamtest_status_type = score
+                  sieve_spamtest_status_header = X-Spam-Status: score=(-?[0-9.]+)
+                  sieve_spamtest_max_value = 10
+                  sieve_virustest_status_type = text
+                  sieve_virustest_status_header = X-Virus-Status: ([A-Za-z]+)
+                  sieve_virustest_text_value1 = Clean
+                  sieve_virustest_text_value4 = Suspicious
+                  sieve_virustest_text_value5 = Infected
                 }
                 """
                         .formatted(
@@ -78,7 +86,7 @@ class PigeonholeTest {
                 ? "error"
                 : result.lines()
                         .filter(line -> !line.isEmpty() && !line.startsWith(" "))
-                        .map(line -> line.replaceFirst("^(reply|reject|ereject) .*", "$1"))
+                        .map(line -> line.replaceFirst("^(reply|reject|ereject|notify) .*", "$1"))
                         .map(line -> line.replaceFirst("^ereject", "reject"))
                         .map(line -> line.replaceFirst(" as \\\\\\w+", ""))
                         .map(PigeonholeTest::sortedFlags)
@@ -138,6 +146,8 @@ class PigeonholeTest {
                 actions.add("reject");
             } else if (line.startsWith("* send vacation")) {
                 actions.add("reply");
+            } else if (line.startsWith("* send notification")) {
+                actions.add("notify");
             } else if (line.startsWith("+ create mailbox")) {
                 actions.add(actions.removeLast() + " create");
             } else if (line.startsWith("+ add IMAP flags: ")) {

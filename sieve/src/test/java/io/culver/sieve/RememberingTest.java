@@ -113,7 +113,7 @@ class RememberingTest {
     private Outcome run(String script, String messageId) {
         String mail = "To: me@example.org\r\nMessage-ID: " + messageId + "\r\n\r\n";
         Outcome outcome =
-                SieveScript.parse(script)
+                new ScriptSequence(List.of(ScriptSequence.Member.own(script)))
                         .run(
                                 Running.delivery("ada@example.com", "me@example.org", mail),
                                 new TestAccount(Set.copyOf(seen)),

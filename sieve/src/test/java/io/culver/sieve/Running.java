@@ -5,6 +5,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.RawText;
 import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
+import io.culver.sieve.delivery.Environment;
 import io.culver.sieve.delivery.Outcome;
 import io.culver.sieve.syntax.SieveException;
 import java.io.ByteArrayInputStream;
@@ -23,6 +24,14 @@ final class Running {
     static final Clock CLOCK =
             Clock.fixed(Instant.parse("2026-01-02T12:30:45Z"), ZoneId.of("Europe/Vienna"));
 
+    static final Environment ENVIRONMENT =
+            new Environment(
+                    "mail.example.org",
+                    "1.2",
+                    "IPv6:2001:db8::1",
+                    new Environment.Scanners("X-Spam-Status", 10, "X-Virus-Status"),
+                    4);
+
     private Running() {}
 
     static Delivery delivery(String sender, String recipient, String mail) {
@@ -34,20 +43,33 @@ final class Running {
                 () -> new ByteArrayInputStream(octets),
                 sender,
                 recipient,
-                MailboxName.INBOX);
+                MailboxName.INBOX,
+                ENVIRONMENT);
     }
 
     /** The result of a script: a line for each action, or the error. */
     static String result(String script, Delivery delivery) {
-        try {
-            Outcome outcome =
-                    SieveScript.parse(script).run(delivery, new TestAccount(Set.of()), CLOCK);
-            return outcome.actions().isEmpty()
-                    ? "discard\n"
-                    : outcome.actions().stream().map(Running::shown).collect(Collectors.joining());
-        } catch (SieveException e) {
-            return e.getMessage() + "\n";
+        Outcome outcome = run(List.of(ScriptSequence.Member.own(script)), delivery);
+        return outcome.failure().map(Running::shown).orElseGet(() -> actions(outcome));
+    }
+
+    static Outcome run(List<ScriptSequence.Member> scripts, Delivery delivery) {
+        return new ScriptSequence(scripts).run(delivery, new TestAccount(Set.of()), CLOCK);
+    }
+
+    /** A line for each action. */
+    static String actions(Outcome outcome) {
+        return outcome.actions().isEmpty()
+                ? "discard\n"
+                : outcome.actions().stream().map(Running::shown).collect(Collectors.joining());
+    }
+
+    /** Any other exception is a fault of the interpreter. */
+    private static String shown(Outcome.Failure failure) {
+        if (!(failure.cause() instanceof SieveException error)) {
+            throw failure.cause();
         }
+        return error.getMessage() + "\n";
     }
 
     private static String shown(Action action) {
@@ -69,6 +91,18 @@ final class Running {
                                     "from " + reply.from(),
                                     "after " + reply.interval())
                             + indented("Subject: " + reply.subject() + "\n\n" + reply.text());
+            case Action.Notify notify ->
+                    line("notify " + String.join(" ", notify.recipients()), "from " + notify.from())
+                            + indented(
+                                    notify.fields().stream()
+                                                    .map(field ->
+                                                            field.name()
+                                                                    + ": "
+                                                                    + field.value()
+                                                                    + "\n")
+                                                    .collect(Collectors.joining())
+                                            + "\n"
+                                            + notify.text());
         };
     }
 

@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
  * The capabilities of the server: a line for each. RFC 5804 §1.7
  *
  * @param extensions the Sieve extensions, separated by spaces
+ * @param notifyMethods the schemes of notifications, likewise
  * @param redirects how many addresses a script can send a message to
  */
-record Capabilities(String extensions, int redirects) {
+record Capabilities(String extensions, String notifyMethods, int redirects) {
     private static final String MECHANISM = "AUTH=";
     private static final String START_TLS = "STARTTLS";
     private static final List<String> WITHOUT_VALUE = List.of(START_TLS, "UNAUTHENTICATE");
@@ -32,6 +33,7 @@ record Capabilities(String extensions, int redirects) {
             line("SASL", mechanisms, out);
         }
         line("SIEVE", extensions, out);
+        line("NOTIFY", notifyMethods, out);
         line("MAXREDIRECTS", Integer.toString(redirects), out);
         for (String name : WITHOUT_VALUE) {
             if (session.atoms().contains(name)) {

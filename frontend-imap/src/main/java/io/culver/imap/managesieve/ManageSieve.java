@@ -26,7 +26,10 @@ public final class ManageSieve implements Extension {
     public ManageSieve(ScriptLanguage language) {
         this.language = language;
         this.capabilities =
-                new Capabilities(String.join(" ", language.extensions()), language.redirects());
+                new Capabilities(
+                        String.join(" ", language.extensions()),
+                        String.join(" ", language.notifyMethods()),
+                        language.redirects());
     }
 
     /** The arguments of PUTSCRIPT. */

@@ -39,6 +39,7 @@ class ManageSieveTest {
             S: "VERSION" "1.0"
             S: "SASL" "
             S: "SIEVE" "copy fileinto"
+            S: "NOTIFY" "mailto"
             S: "MAXREDIRECTS" "4"
             S: OK "Culver ready"
             """;
@@ -51,6 +52,11 @@ class ManageSieveTest {
         @Override
         public Set<String> extensions() {
             return new TreeSet<>(Set.of("copy", "fileinto"));
+        }
+
+        @Override
+        public Set<String> notifyMethods() {
+            return Set.of("mailto");
         }
 
         @Override
@@ -244,6 +250,7 @@ class ManageSieveTest {
                     S: "IMPLEMENTATION" "Culver"
                     S: "VERSION" "1.0"
                     S: "SIEVE" "copy fileinto"
+                    S: "NOTIFY" "mailto"
                     S: "MAXREDIRECTS" "4"
                     S: "UNAUTHENTICATE"
                     S: "OWNER" "%s"

@@ -35,7 +35,8 @@ final class FailureNotice {
         SCRIPT,
         STORE,
         REDIRECT,
-        REPLY
+        REPLY,
+        NOTIFY
     }
 
     private final Set<Kind> kinds = EnumSet.noneOf(Kind.class);

@@ -22,11 +22,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
- * Carries out what a script decides about one message. If the script or one of its actions fails,
- * the message is in INBOX, and the user gets a notice. RFC 5228 §2.10.6
+ * Carries out what the scripts have decided about one message. If a script or one of its actions
+ * fails, the message is in INBOX. The user gets a notice, unless that is a script for all users.
+ * RFC 5228 §2.10.6
  *
  * <p>The order lets the MTA deliver the message again without harm: the relay is asked whether it
  * accepts the redirects, the message is stored, and only then it is sent.
@@ -46,6 +46,7 @@ final class FilteredDelivery {
 
     private final RecipientAccount account;
     private final Delivery delivery;
+    private final Outcome outcome;
     private final String deliveryId;
     private final RecipientActions actions;
     private final RecentReplies replies;
@@ -62,70 +63,62 @@ final class FilteredDelivery {
     FilteredDelivery(
             RecipientAccount account,
             Delivery delivery,
+            Outcome outcome,
             String deliveryId,
             RecipientActions actions,
             RecentReplies replies,
             Clock clock) {
         this.account = account;
         this.delivery = delivery;
+        this.outcome = outcome;
         this.deliveryId = deliveryId;
         this.actions = actions;
         this.replies = replies;
         this.clock = clock;
     }
 
-    /**
-     * Delivers the message. Fails as {@link SieveFilter#deliver}.
-     *
-     * @param script runs the script
-     */
-    FilterResult deliver(Supplier<Outcome> script) {
-        Outcome outcome = decide(script);
+    /** Delivers the message. Fails as {@link SieveFilter#deliver}. */
+    FilterResult deliver() {
+        outcome.failure().ifPresent(this::scriptFailed);
+        List<Notification> notifications = notifications();
         Optional<Action.Reply> reply =
-                all(outcome, Action.Reply.class).stream()
-                        .filter(it -> !account.hasSeen(id(it)))
-                        .findFirst();
+                all(Action.Reply.class).stream().filter(it -> !account.hasSeen(id(it))).findFirst();
         FilterResult result;
         try {
-            storeAndRedirect(outcome);
-            List<Action.Reject> rejects = all(outcome, Action.Reject.class);
+            storeAndRedirect();
+            List<Action.Reject> rejects = all(Action.Reject.class);
             result = rejects.isEmpty() ? new FilterResult.Accepted() : refuse(rejects.getFirst());
             notifyUser();
             outcome.seen().forEach(it -> seen.put(SeenIds.key(it.id()), it.lifetime()));
             // Before it is sent: the sender's next message may come while the relay is slow.
             reply.ifPresent(it -> seen.put(SeenIds.key(id(it)), it.interval()));
+            if (!deliveryId.isEmpty()) {
+                notifications.forEach(it -> seen.put(SeenIds.key(id(it)), REPETITION));
+            }
         } finally {
             remember();
         }
         reply.ifPresent(this::reply);
+        notifications.forEach(this::send);
         return result;
     }
 
-    private static <T extends Action> List<T> all(Outcome outcome, Class<T> kind) {
+    private <T extends Action> List<T> all(Class<T> kind) {
         return outcome.actions().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 
-    private Outcome decide(Supplier<Outcome> script) {
-        try {
-            return script.get();
-        } catch (RuntimeException error) {
-            failed(Kind.SCRIPT, "The script", error);
-            var keep =
-                    new Action.Store(
-                            delivery.mailbox(),
-                            false,
-                            Optional.empty(),
-                            Flags.NONE,
-                            Optional.empty());
-            return new Outcome(List.of(keep), List.of());
+    private void scriptFailed(Outcome.Failure failure) {
+        if (failure.globalScript().isPresent()) {
+            actions.globalFailed(failure.globalScript().get(), failure.cause());
+        } else {
+            actions.failed(failure.cause());
+            notice.failed(Kind.SCRIPT, "The script", failure.cause());
         }
     }
 
-    private void storeAndRedirect(Outcome outcome) {
+    private void storeAndRedirect() {
         List<Action.Redirect> redirects =
-                all(outcome, Action.Redirect.class).stream()
-                        .filter(it -> !account.hasSeen(id(it)))
-                        .toList();
+                all(Action.Redirect.class).stream().filter(it -> !account.hasSeen(id(it))).toList();
         List<Action.Redirect> accepted = new ArrayList<>();
         // The relay still has the envelope that it got last, so that one is sent first.
         for (Action.Redirect redirect : redirects.reversed()) {
@@ -133,7 +126,7 @@ final class FilteredDelivery {
                 accepted.addFirst(redirect);
             }
         }
-        all(outcome, Action.Store.class).forEach(this::store);
+        all(Action.Store.class).forEach(this::store);
         if (accepted.size() < redirects.size()) {
             keepUnchanged();
         }
@@ -151,7 +144,7 @@ final class FilteredDelivery {
             if (OF_ACCOUNT.contains(refusal.error())) {
                 throw refusal;
             }
-            failed(Kind.STORE, "Storing it in " + store.mailbox(), refusal);
+            failed(store, Kind.STORE, "Storing it in " + store.mailbox(), refusal);
             keepUnchanged();
         }
     }
@@ -186,7 +179,7 @@ final class FilteredDelivery {
             if (isTemporary && !notice.isAnythingDone()) {
                 throw new RedirectDeferredException(failure);
             }
-            failed(Kind.REDIRECT, "Redirecting it to " + redirect.address(), failure);
+            failed(redirect, Kind.REDIRECT, "Redirecting it to " + redirect.address(), failure);
             return false;
         }
     }
@@ -214,18 +207,59 @@ final class FilteredDelivery {
     }
 
     /** Lets the sender's next message get a reply, unless this one may have been sent. */
-    private void notReplied(Action.Reply reply, RuntimeException failure) {
+    private synchronized void notReplied(Action.Reply reply, RuntimeException failure) {
         if (!is(failure, MailError.OUTCOME_UNKNOWN)) {
             seen.put(SeenIds.key(id(reply)), Duration.ZERO);
             replies.forget(keyInProcess(reply));
         }
         if (is(failure, MailError.CANNOT)) {
-            failed(Kind.REPLY, "The automatic reply to " + reply.to(), failure);
+            failed(reply, Kind.REPLY, "The automatic reply to " + reply.to(), failure);
             notifyUser();
         } else {
             actions.failed(failure);
         }
         remember();
+    }
+
+    /** A notification for one of its recipients. */
+    private record Notification(Action.Notify action, String recipient) {}
+
+    /** Those that an earlier attempt of the MTA has not caused already. RFC 5436 §2.7 */
+    private List<Notification> notifications() {
+        return all(Action.Notify.class).stream()
+                .flatMap(action ->
+                        action.recipients().stream().map(to -> new Notification(action, to)))
+                .filter(it -> !account.hasSeen(id(it)))
+                .toList();
+    }
+
+    private String id(Notification notification) {
+        return "notify " + deliveryId + " " + notification.recipient();
+    }
+
+    private void send(Notification notification) {
+        String id = actions.id() + "." + outcome.actions().indexOf(notification.action());
+        actions.notifyLater(
+                NotificationMessage.of(
+                        notification.action(),
+                        notification.recipient(),
+                        delivery,
+                        ZonedDateTime.now(clock),
+                        id),
+                failure -> notNotified(notification, failure));
+    }
+
+    /** As {@link #notReplied}, this runs after the delivery, on a thread of the outbox. */
+    private synchronized void notNotified(Notification notification, RuntimeException failure) {
+        if (is(failure, MailError.CANNOT)) {
+            failed(
+                    notification.action(),
+                    Kind.NOTIFY,
+                    "The notification to " + notification.recipient(),
+                    failure);
+            notifyUser();
+            remember();
+        }
     }
 
     /**
@@ -250,9 +284,13 @@ final class FilteredDelivery {
                 Replies.references(delivery));
     }
 
-    private void failed(Kind kind, String what, RuntimeException failure) {
-        actions.failed(failure);
-        notice.failed(kind, what, failure);
+    private void failed(Action action, Kind kind, String what, RuntimeException failure) {
+        if (outcome.global().contains(action)) {
+            actions.globalFailed(what, failure);
+        } else {
+            actions.failed(failure);
+            notice.failed(kind, what, failure);
+        }
     }
 
     private void notifyUser() {

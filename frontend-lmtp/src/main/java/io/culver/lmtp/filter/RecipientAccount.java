@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What scripts know of the recipient. There are no global scripts. */
+/** What scripts know of the recipient. Only their own scripts can be included. */
 final class RecipientAccount implements Account {
     private final FilteredAccount account;
     private final String address;

@@ -43,6 +43,7 @@ final class RecipientActions {
     private final MailStore store;
     private final Relay.Connection relay;
     private final Outbox outbox;
+    private final RedirectSender redirectSender;
 
     /** By address: the relay gets the same one for the offer and for the redirect. */
     private final Map<String, Relay.Forward> forwards = new HashMap<>();
@@ -52,16 +53,23 @@ final class RecipientActions {
             ParsedMessage message,
             MailStore store,
             Relay.Connection relay,
-            Outbox outbox) {
+            Outbox outbox,
+            RedirectSender redirectSender) {
         this.mail = mail;
         this.message = message;
         this.store = store;
         this.relay = relay;
         this.outbox = outbox;
+        this.redirectSender = redirectSender;
     }
 
     private AccountId account() {
         return mail.recipient().account();
+    }
+
+    /** The id of the delivery. */
+    UUID id() {
+        return mail.id().value();
     }
 
     /** If the message is already in this mailbox, nothing changes. */
@@ -103,7 +111,8 @@ final class RecipientActions {
 
     private Relay.Forward forward(String address, Optional<RawText> header) {
         return forwards.computeIfAbsent(
-                address, _ -> ForwardedMessage.of(mail, address, originalHeader(), header));
+                address,
+                _ -> ForwardedMessage.of(mail, address, originalHeader(), header, redirectSender));
     }
 
     private byte[] originalHeader() {
@@ -128,6 +137,15 @@ final class RecipientActions {
         outbox.replyLater(account(), reply, ifFailed);
     }
 
+    /** As {@link #replyLater}. The log has each notification, to trace abuse. RFC 5435 §8 */
+    void notifyLater(Relay.Forward notification, Consumer<RuntimeException> ifFailed) {
+        log.atInfo()
+                .addKeyValue(LogFacts.ACCOUNT, account())
+                .addKeyValue("to", notification.recipient())
+                .log("Sieve script sends a notification");
+        outbox.forwardLater(account(), notification, ifFailed);
+    }
+
     /** Stores a message to the user in INBOX. Simultaneous deliveries store one for each key. */
     void storeNotice(String key, byte[] notice) {
         OpId id = id(account() + " notice " + key);
@@ -144,5 +162,18 @@ final class RecipientActions {
                 .addKeyValue(LogFacts.ACCOUNT, account())
                 .addKeyValue("reason", failure.getMessage())
                 .log("Sieve script or one of its actions failed");
+    }
+
+    /**
+     * Logs a failure that only the operator can mend.
+     *
+     * @param what names the script or the action
+     */
+    void globalFailed(String what, RuntimeException failure) {
+        log.atWarn()
+                .addKeyValue(LogFacts.ACCOUNT, account())
+                .addKeyValue("reason", what + ": " + failure.getMessage())
+                .log(
+                        "Sieve script for all users or one of its actions failed; the message is not lost");
     }
 }

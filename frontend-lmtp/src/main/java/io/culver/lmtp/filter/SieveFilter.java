@@ -4,68 +4,139 @@ import io.culver.lmtp.relay.Outbox;
 import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.Content;
+import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.MailStore;
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxName;
 import io.culver.model.sieve.FilteredAccount;
-import io.culver.sieve.SieveScript;
-import io.culver.sieve.delivery.Account;
+import io.culver.model.sieve.GlobalScripts;
+import io.culver.sieve.ScriptSequence;
+import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.delivery.Outcome;
 import java.time.Clock;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Function;
 
 /**
  * Filters mail by Sieve scripts. A script can take a core for a second, which would block a carrier
  * of virtual threads. So scripts run on platform threads, fewer than there are cores.
  */
 public final class SieveFilter implements AutoCloseable {
+    private final FilterConfig config;
     private final MailStore store;
     private final Outbox outbox;
     private final Clock clock;
     private final RecentReplies replies = new RecentReplies();
-    private final ExecutorService threads =
-            Executors.newFixedThreadPool(
-                    Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
-                    Thread.ofPlatform().name("sieve-", 0).daemon().factory());
+    private final ExecutorService ownThreads = threads("sieve-");
+
+    /** For users without a script: their mail does not wait for the scripts of others. */
+    private final ExecutorService globalThreads = threads("sieve-global-");
+
+    /** With the stored scripts that a mailbox node has returned last. */
+    private volatile GlobalFilter global;
 
     /**
      * @param clock the time, and the time zone in which scripts see it
      */
-    public SieveFilter(MailStore store, Outbox outbox, Clock clock) {
+    public SieveFilter(FilterConfig config, MailStore store, Outbox outbox, Clock clock) {
+        this.config = config;
         this.store = store;
         this.outbox = outbox;
         this.clock = clock;
+        global = new GlobalFilter(config, GlobalScripts.NONE);
+    }
+
+    private static ExecutorService threads(String name) {
+        return Executors.newFixedThreadPool(
+                Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
+                Thread.ofPlatform().name(name, 0).daemon().factory());
     }
 
     /**
-     * Runs the account's script for a message, and carries out what it decides. If the script or an
-     * action fails, the message is in INBOX, with a notice.
+     * Delivers a message as the scripts decide. If a script or an action fails, the message is in
+     * INBOX. That takes one call if the account has no script, and those for all users only keep
+     * the message.
      *
      * @param leaveSlot lets another delivery begin while this one waits for the relay
      * @throws MailException if the account cannot take mail at the moment
      * @throws RedirectDeferredException if the relay cannot
      */
-    public FilterResult deliver(Arrival mail, FilteredAccount account, Runnable leaveSlot) {
-        ParsedMessage message = parsed(mail.message());
+    public FilterResult deliver(Arrival mail, Runnable leaveSlot) {
+        GlobalFilter known = global;
+        Optional<ParsedMessage> message =
+                known.isEmpty() ? Optional.empty() : Optional.of(parsed(mail.message()));
+        boolean isNeeded =
+                message.map(it -> delivery(mail, it, MailboxName.INBOX))
+                        .filter(it ->
+                                !run(globalThreads, () -> known.onlyKeeps(it, clock), _ -> false))
+                        .isPresent();
+        return switch (store.deliver(
+                mail.recipient(), mail.id(), mail.message(), known.offer(isNeeded))) {
+            case DeliveryResult.Stored() -> new FilterResult.Accepted();
+            case DeliveryResult.NeedsFilter(var account) ->
+                    filter(
+                            mail,
+                            message.orElseGet(() -> parsed(mail.message())),
+                            account,
+                            account.global().map(this::learn).orElse(known),
+                            leaveSlot);
+        };
+    }
+
+    private GlobalFilter learn(GlobalScripts stored) {
+        GlobalFilter known = global;
+        GlobalFilter learned =
+                known.storedVersion().equals(stored.version())
+                        ? known
+                        : new GlobalFilter(config, stored);
+        global = learned;
+        return learned;
+    }
+
+    private FilterResult filter(
+            Arrival mail,
+            ParsedMessage message,
+            FilteredAccount account,
+            GlobalFilter forAll,
+            Runnable leaveSlot) {
         var recipient = new RecipientAccount(account, mail.address());
-        var delivery =
-                new Delivery(
-                        message,
-                        mail.message()::open,
-                        mail.sender(),
-                        mail.address(),
-                        account.mailbox());
+        Delivery delivery = delivery(mail, message, account.mailbox());
+        ScriptSequence scripts = forAll.around(account.script());
+        ExecutorService threads = account.script().isEmpty() ? globalThreads : ownThreads;
         String id = mail.isQueued() ? mail.id().toString() : "";
         try (Relay.Connection relay = outbox.connection(mail.recipient().account(), leaveSlot)) {
-            var actions = new RecipientActions(mail, message, store, relay, outbox);
-            return new FilteredDelivery(recipient, delivery, id, actions, replies, clock)
-                    .deliver(() -> run(account.script(), delivery, recipient));
+            var actions =
+                    new RecipientActions(
+                            mail, message, store, relay, outbox, config.redirectSender());
+            Outcome outcome =
+                    run(
+                            threads,
+                            () -> scripts.run(delivery, recipient, clock),
+                            fault -> kept(account, fault));
+            return new FilteredDelivery(recipient, delivery, outcome, id, actions, replies, clock)
+                    .deliver();
         }
+    }
+
+    private Delivery delivery(Arrival mail, ParsedMessage message, MailboxName mailbox) {
+        return new Delivery(
+                message,
+                mail.message()::open,
+                mail.sender(),
+                mail.address(),
+                mailbox,
+                config.environment().withRemoteIp(mail.client()));
     }
 
     private static ParsedMessage parsed(Content content) {
@@ -74,22 +145,38 @@ public final class SieveFilter implements AutoCloseable {
         return reader.finish();
     }
 
-    private Outcome run(String script, Delivery delivery, Account account) {
+    /**
+     * The outcome after a fault of the interpreter, which the MTA's next attempt would meet again.
+     */
+    private static Outcome kept(FilteredAccount account, Throwable fault) {
+        var failure =
+                new Outcome.Failure(
+                        account.script().isEmpty()
+                                ? Optional.of("The interpreter")
+                                : Optional.empty(),
+                        new IllegalStateException("the script cannot be run: " + fault, fault));
+        return new Outcome(
+                List.of(Action.Store.unchanged(account.mailbox())),
+                Set.of(),
+                List.of(),
+                Optional.of(failure));
+    }
+
+    private static <T> T run(
+            ExecutorService threads, Callable<T> scripts, Function<Throwable, T> ifFailed) {
         try {
-            return threads.submit(() -> SieveScript.parse(script).run(delivery, account, clock))
-                    .get();
+            return threads.submit(scripts).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.UNAVAILABLE, "Interrupted while a script runs");
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException failure
-                    ? failure
-                    : new IllegalStateException("the script cannot be run", e.getCause());
+            return ifFailed.apply(Objects.requireNonNullElse(e.getCause(), e));
         }
     }
 
     @Override
     public void close() {
-        threads.shutdownNow();
+        ownThreads.shutdownNow();
+        globalThreads.shutdownNow();
     }
 }

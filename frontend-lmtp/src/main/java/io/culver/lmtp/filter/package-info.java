@@ -1,6 +1,7 @@
 /**
- * Delivery to recipients who have a Sieve script. {@link io.culver.lmtp.filter.SieveFilter} runs
- * the script; a {@code FilteredDelivery} for each message carries out its actions in a safe order.
+ * Delivery by Sieve scripts. {@link io.culver.lmtp.filter.SieveFilter} runs the recipient's script
+ * and those for all users, which its {@code GlobalFilter} has. A {@code FilteredDelivery} for each
+ * message carries out their actions in a safe order.
  */
 @NullMarked
 package io.culver.lmtp.filter;

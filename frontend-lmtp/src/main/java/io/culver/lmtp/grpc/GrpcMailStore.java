@@ -13,6 +13,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
+import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.FilterCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
@@ -36,11 +37,15 @@ import io.grpc.ClientInterceptors;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Gatherers;
 
 /** The accounts of a mailbox service. */
 public final class GrpcMailStore implements MailStore {
     private static final ClientInterceptor DELIVERY = OriginHeader.of(new Origin.Delivery(""));
     private static final ClientInterceptor FILTER = OriginHeader.of(new Origin.Filter(""));
+
+    /** Ids that one call of {@code Remember} takes. */
+    private static final int REMEMBERED_AT_ONCE = 100;
 
     private final Nodes nodes;
     private final Calls calls;
@@ -70,11 +75,13 @@ public final class GrpcMailStore implements MailStore {
     }
 
     @Override
-    public DeliveryResult deliver(Recipient recipient, OpId delivery, Content message) {
+    public DeliveryResult deliver(
+            Recipient recipient, OpId delivery, Content message, FilterOffer offer) {
         var start =
                 start(recipient.account(), MailboxName.INBOX, delivery)
                         .setDetail(recipient.detail())
-                        .setRunsFilter(true);
+                        .setRunsFilter(true)
+                        .setGlobalScripts(FilterCodec.encode(offer));
         AppendResponse response = append(recipient.account(), start, Flags.NONE, message);
         return response.hasFilter()
                 ? new DeliveryResult.NeedsFilter(FilterCodec.decode(response.getFilter()))
@@ -147,10 +154,17 @@ public final class GrpcMailStore implements MailStore {
     /** Can be repeated like a call that changes nothing. */
     @Override
     public void remember(AccountId account, Map<String, Duration> seen) {
-        var request = RememberRequest.newBuilder().setAccountId(IdCodec.encode(account));
-        seen.forEach((key, time) ->
-                request.addSeenBuilder().setKey(key).setSeconds((int) time.toSeconds()));
-        var _ = calls.read(() -> filters(account).remember(request.build()));
+        for (var batch :
+                seen.entrySet().stream()
+                        .gather(Gatherers.windowFixed(REMEMBERED_AT_ONCE))
+                        .toList()) {
+            var request = RememberRequest.newBuilder().setAccountId(IdCodec.encode(account));
+            batch.forEach(it ->
+                    request.addSeenBuilder()
+                            .setKey(it.getKey())
+                            .setSeconds((int) it.getValue().toSeconds()));
+            var _ = calls.read(() -> filters(account).remember(request.build()));
+        }
     }
 
     private FiltersGrpc.FiltersBlockingStub filters(AccountId account) {

@@ -58,10 +58,23 @@ public final class Outbox implements AutoCloseable {
     /** Sends a reply on another thread. */
     public void replyLater(
             AccountId account, AutomaticReply reply, Consumer<RuntimeException> ifFailed) {
+        later(account, connection -> connection.reply(reply), ifFailed);
+    }
+
+    /** Sends a message that is in memory on another thread. */
+    public void forwardLater(
+            AccountId account, Relay.Forward mail, Consumer<RuntimeException> ifFailed) {
+        later(account, connection -> connection.forward(mail), ifFailed);
+    }
+
+    private void later(
+            AccountId account,
+            Consumer<Relay.Connection> step,
+            Consumer<RuntimeException> ifFailed) {
         Runnable sending =
                 () -> {
                     try {
-                        send(account, () -> replyNow(reply));
+                        send(account, () -> now(step));
                     } catch (RuntimeException failure) {
                         ifFailed.accept(failure);
                     }
@@ -73,9 +86,9 @@ public final class Outbox implements AutoCloseable {
         }
     }
 
-    private void replyNow(AutomaticReply reply) {
+    private void now(Consumer<Relay.Connection> step) {
         try (Relay.Connection connection = relay.connect()) {
-            connection.reply(reply);
+            step.accept(connection);
         }
     }
 

@@ -10,8 +10,6 @@ import io.culver.lmtp.filter.SieveFilter;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.lmtp.protocol.Reply;
 import io.culver.lmtp.store.Arrival;
-import io.culver.lmtp.store.DeliveryResult;
-import io.culver.lmtp.store.MailStore;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.sieve.MailLines;
@@ -32,7 +30,6 @@ public final class Deliveries implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Deliveries.class);
     private static final Reply DELIVERED = Reply.ok("2.0.0", "Delivered");
 
-    private final MailStore store;
     private final SieveFilter filter;
     private final boolean rejectsOverQuota;
     private final MeterRegistry meters;
@@ -42,9 +39,7 @@ public final class Deliveries implements AutoCloseable {
     /**
      * @param rejectsOverQuota whether mail to a full account bounces; otherwise the MTA tries again
      */
-    public Deliveries(
-            MailStore store, SieveFilter filter, boolean rejectsOverQuota, MeterRegistry meters) {
-        this.store = store;
+    public Deliveries(SieveFilter filter, boolean rejectsOverQuota, MeterRegistry meters) {
         this.filter = filter;
         this.rejectsOverQuota = rejectsOverQuota;
         this.meters = meters;
@@ -97,15 +92,10 @@ public final class Deliveries implements AutoCloseable {
         return reply;
     }
 
-    /** Without a script this takes one call, as the account's node checks whether there is one. */
     private Reply storeOrFilter(Arrival mail, Runnable leaveSlot) {
-        return switch (store.deliver(mail.recipient(), mail.id(), mail.message())) {
-            case DeliveryResult.Stored() -> DELIVERED;
-            case DeliveryResult.NeedsFilter(var account) ->
-                    switch (filter.deliver(mail, account, leaveSlot)) {
-                        case FilterResult.Accepted() -> DELIVERED;
-                        case FilterResult.Refused(var reason) -> refusal(reason);
-                    };
+        return switch (filter.deliver(mail, leaveSlot)) {
+            case FilterResult.Accepted() -> DELIVERED;
+            case FilterResult.Refused(var reason) -> refusal(reason);
         };
     }
 

@@ -367,6 +367,7 @@ public final class LmtpSession {
                                     ended.sender().text(),
                                     each.address().text(),
                                     each.recipient(),
+                                    trace.literal(),
                                     ids.of(each.address()),
                                     ids.isQueued(),
                                     ended.isUtf8(),

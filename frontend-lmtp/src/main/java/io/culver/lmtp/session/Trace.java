@@ -32,7 +32,7 @@ record Trace(
         return """
         Return-Path: <%s>
         Delivered-To: %s
-        Received: from %s (%s)
+        Received: from %s ([%s])
         	by %s with %s id %s
         	for <%s>; %s
         """
@@ -55,9 +55,9 @@ record Trace(
         return (isUtf8 ? "UTF8LMTP" : "LMTP") + (isEncrypted ? "S" : "");
     }
 
-    /** {@code address-literal} RFC 5321 §4.1.3 */
-    private String literal() {
+    /** {@code address-literal} RFC 5321 §4.1.3, without its brackets. */
+    String literal() {
         String text = address.getHostAddress().replaceAll("%.*", "");
-        return address instanceof Inet6Address ? "[IPv6:" + text + "]" : "[" + text + "]";
+        return address instanceof Inet6Address ? "IPv6:" + text : text;
     }
 }

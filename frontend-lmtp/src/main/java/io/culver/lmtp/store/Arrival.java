@@ -7,6 +7,7 @@ import io.culver.model.OpId;
  *
  * @param sender the address of MAIL FROM; empty for a bounce
  * @param address the address of RCPT TO
+ * @param client the address of the MTA, as in an address literal without its brackets
  * @param id the id of the delivery
  * @param isQueued whether the id is the same if the MTA sends the message again
  * @param isUtf8 whether the MTA has declared SMTPUTF8
@@ -16,6 +17,7 @@ public record Arrival(
         String sender,
         String address,
         Recipient recipient,
+        String client,
         OpId id,
         boolean isQueued,
         boolean isUtf8,

@@ -4,9 +4,9 @@ import io.culver.model.sieve.FilteredAccount;
 
 /** What the account's node did with a message. */
 public sealed interface DeliveryResult {
-    /** The account has no active script, and has the message now. */
+    /** No script had to run, and the account has the message now. */
     record Stored() implements DeliveryResult {}
 
-    /** Nothing was stored, as the account's script has to run first. */
+    /** Nothing was stored, as scripts have to run first. */
     record NeedsFilter(FilteredAccount account) implements DeliveryResult {}
 }

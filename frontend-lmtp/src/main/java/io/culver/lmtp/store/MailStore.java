@@ -6,6 +6,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
+import io.culver.model.sieve.FilterOffer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -16,12 +17,12 @@ public interface MailStore {
     Optional<Recipient> find(LoginName address);
 
     /**
-     * Adds a message to an account, unless that has an active Sieve script. Repeated calls with the
+     * Adds a message to an account, unless a Sieve script has to run first. Repeated calls with the
      * same id add one copy, as long as the service remembers the id. Also fails with {@code
      * OVER_QUOTA}, {@code TOO_BIG}, {@code LIMIT}, or {@code NO_SUCH_ACCOUNT} if the account was
      * deleted meanwhile.
      */
-    DeliveryResult deliver(Recipient recipient, OpId delivery, Content message);
+    DeliveryResult deliver(Recipient recipient, OpId delivery, Content message, FilterOffer offer);
 
     /**
      * Adds a message to a mailbox, whether or not there is a script. Otherwise as {@link #deliver},

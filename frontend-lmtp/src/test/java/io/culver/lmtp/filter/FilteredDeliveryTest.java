@@ -27,7 +27,9 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
+import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
+import io.culver.sieve.delivery.Environment;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -60,6 +62,14 @@ class FilteredDeliveryTest {
             """;
 
     private static final List<String> KEPT = List.of("store INBOX", "notice", "remember 1");
+
+    private static final FilterConfig CONFIG =
+            new FilterConfig(
+                    List.of(),
+                    List.of(),
+                    new Environment(
+                            "mail.example.org", "", "", new Environment.Scanners("", 10, ""), 4),
+                    new RedirectSender.Original());
 
     private final Set<String> seen = new HashSet<>();
     private final Recipient recipient = new Recipient(new AccountId(UUID.randomUUID()), "lists");
@@ -99,6 +109,8 @@ class FilteredDeliveryTest {
         private final List<String> done = new CopyOnWriteArrayList<>();
         private final Map<String, MailError> refused = new HashMap<>();
 
+        private Optional<FilteredAccount> account = Optional.empty();
+
         private void step(String text) {
             if (refused.containsKey(text)) {
                 throw new MailException(refused.get(text), text + " is refused");
@@ -112,8 +124,9 @@ class FilteredDeliveryTest {
         }
 
         @Override
-        public DeliveryResult deliver(Recipient recipient, OpId delivery, Content message) {
-            throw new UnsupportedOperationException();
+        public DeliveryResult deliver(
+                Recipient recipient, OpId delivery, Content message, FilterOffer offer) {
+            return new DeliveryResult.NeedsFilter(account.orElseThrow());
         }
 
         @Override
@@ -177,20 +190,23 @@ class FilteredDeliveryTest {
                                 mailbox("Lists", Optional.empty()),
                                 mailbox("Spam", Optional.of(SpecialUse.JUNK))),
                         MailboxName.INBOX,
-                        seen);
+                        seen,
+                        Optional.empty());
+        steps.account = Optional.of(account);
         var mail =
                 new Arrival(
                         "ada@example.com",
                         "me+lists@example.org",
                         recipient,
+                        "127.0.0.1",
                         new OpId(UUID.randomUUID()),
                         false,
                         false,
                         new ShortContent(MAIL.getBytes(StandardCharsets.UTF_8)));
         // Closing the outbox waits for automatic replies.
         try (var outbox = new Outbox(() -> steps, new SimpleMeterRegistry());
-                var filter = new SieveFilter(steps, outbox, Clock.systemUTC())) {
-            if (filter.deliver(mail, account, () -> {}) instanceof FilterResult.Refused refused) {
+                var filter = new SieveFilter(CONFIG, steps, outbox, Clock.systemUTC())) {
+            if (filter.deliver(mail, () -> {}) instanceof FilterResult.Refused refused) {
                 steps.done.add("refuse: " + refused.reason());
             }
         }
@@ -343,6 +359,24 @@ class FilteredDeliveryTest {
 
         steps.refused.put("reply ada@example.com", MailError.UNAVAILABLE);
         assertEquals(List.of("refuse: später"), deliver("require \"reject\"; reject \"später\";"));
+    }
+
+    @Test
+    void notifiesAfterItHasStored() {
+        String script = "require \"enotify\"; notify \"mailto:a@example.net\";";
+        assertEquals(List.of("store INBOX", "redirect a@example.net"), deliver(script));
+
+        steps.refused.put("redirect a@example.net", MailError.UNAVAILABLE);
+        assertEquals(List.of("store INBOX"), deliver(script));
+
+        steps.refused.put("redirect a@example.net", MailError.CANNOT);
+        assertEquals(KEPT, deliver(script));
+        assertTrue(notices.getFirst().contains("The notification to a@example.net"));
+
+        steps.refused.clear();
+        steps.refused.put("store INBOX", MailError.UNAVAILABLE);
+        assertThrows(MailException.class, () -> deliver(script));
+        assertEquals(List.of(), steps.done);
     }
 
     @Test

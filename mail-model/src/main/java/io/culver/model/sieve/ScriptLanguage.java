@@ -8,6 +8,9 @@ public interface ScriptLanguage {
     /** The extensions that scripts may require. */
     Set<String> extensions();
 
+    /** The schemes of the URIs to which scripts can send notifications. RFC 5435 §3.2 */
+    Set<String> notifyMethods();
+
     /** To how many addresses a script can redirect a message. */
     int redirects();
 

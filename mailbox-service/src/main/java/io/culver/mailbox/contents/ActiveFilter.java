@@ -1,69 +1,76 @@
 package io.culver.mailbox.contents;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
+import io.culver.model.sieve.AccountNeeds;
+import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
+import io.culver.model.sieve.GlobalScripts;
 import io.culver.model.sieve.SeenIds;
 import io.culver.model.sieve.UserScripts;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** What filters the mail that arrives for an account: only what its active script may need. */
-final class ActiveFilter {
-    private final AccountState account;
-    private final Map<AnnotationName, Octets> annotations;
-    private final String script;
-    private final Map<String, String> included;
+/** Finds what filters the mail that arrives for an account: only what its scripts may need. */
+public final class ActiveFilter {
+    private final AccountOwners owners;
+    private final StoredGlobalScripts globalScripts;
+    private final Clock clock;
 
-    private ActiveFilter(AccountState account, UserScripts scripts, String script) {
-        this.account = account;
-        this.annotations = account.annotations().values();
-        this.script = script;
-        this.included = script.contains("include") ? byName(scripts) : Map.of();
+    public ActiveFilter(AccountOwners owners, StoredGlobalScripts globalScripts, Clock clock) {
+        this.owners = owners;
+        this.globalScripts = globalScripts;
+        this.clock = clock;
+    }
+
+    /**
+     * Returns what filters a message; empty if it can be stored as it is. A script that was changed
+     * at another node may be missing for a moment.
+     *
+     * @param detail of the address to which the message was sent
+     */
+    public Optional<FilteredAccount> find(AccountId id, String detail, FilterOffer offer) {
+        AccountState account = owners.owner(id).cachedOutline();
+        Map<AnnotationName, Octets> annotations = account.annotations().values();
+        Optional<GlobalScripts> changed =
+                Optional.of(globalScripts.recent())
+                        .filter(it -> !it.version().equals(offer.globalVersion()));
+        boolean isNeeded = offer.isNeeded() || changed.isPresent();
+        if (!isNeeded && !UserScripts.mayBeActive(annotations)) {
+            return Optional.empty();
+        }
+        UserScripts scripts = UserScripts.of(annotations);
+        if (!isNeeded && scripts.active().isEmpty()) {
+            return Optional.empty();
+        }
+        String script = scripts.activeText().orElse("");
+        GlobalScripts unknown = changed.orElse(GlobalScripts.NONE);
+        AccountNeeds needs = offer.needs().and(script).and(unknown.before()).and(unknown.after());
+        Map<String, String> included = needs.scripts() ? byName(scripts) : Map.of();
+        for (String text : included.values()) {
+            needs = needs.and(text);
+        }
+        return Optional.of(
+                new FilteredAccount(
+                        script,
+                        included,
+                        needs.mailboxes()
+                                ? account.list().stream().filter(it -> it.id().isPresent()).toList()
+                                : List.of(),
+                        DetailMailbox.find(account, detail).orElse(MailboxName.INBOX),
+                        SeenIds.keys(annotations, clock.instant()),
+                        changed));
     }
 
     private static Map<String, String> byName(UserScripts scripts) {
         return scripts.texts().entrySet().stream()
                 .collect(Collectors.toMap(it -> it.getKey().value(), Map.Entry::getValue));
-    }
-
-    /**
-     * Returns what filters a message; empty without an active script.
-     *
-     * @param detail of the address to which the message was sent
-     */
-    static Optional<FilteredAccount> of(AccountState account, String detail, Instant now) {
-        if (!UserScripts.mayBeActive(account.annotations().values())) {
-            return Optional.empty();
-        }
-        UserScripts scripts = UserScripts.of(account.annotations().values());
-        return scripts.activeText()
-                .map(script -> new ActiveFilter(account, scripts, script).forMail(detail, now));
-    }
-
-    private FilteredAccount forMail(String detail, Instant now) {
-        return new FilteredAccount(
-                script,
-                included,
-                mentions("mailbox", "special-use", "&")
-                        ? account.list().stream().filter(it -> it.id().isPresent()).toList()
-                        : List.of(),
-                DetailMailbox.find(account, detail).orElse(MailboxName.INBOX),
-                SeenIds.keys(annotations, now));
-    }
-
-    /**
-     * Whether a script has one of these texts. {@code require} has to name the extensions that test
-     * mailboxes, and only a name with {@code &} can be in modified UTF-7.
-     */
-    private boolean mentions(String... texts) {
-        return Stream.concat(Stream.of(script), included.values().stream())
-                .anyMatch(text -> Stream.of(texts).anyMatch(text::contains));
     }
 }

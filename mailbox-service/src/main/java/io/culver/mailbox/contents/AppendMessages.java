@@ -20,7 +20,6 @@ import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.Right;
 import io.culver.model.Uid;
-import io.culver.model.sieve.FilteredAccount;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +33,6 @@ import java.util.random.RandomGenerator;
 public final class AppendMessages {
     private final AccountOwners owners;
     private final Upload.Services services;
-    private final Clock clock;
 
     /**
      * Uploads contents to this store.
@@ -49,7 +47,6 @@ public final class AppendMessages {
             RandomGenerator random,
             Executor threads) {
         this.owners = owners;
-        this.clock = clock;
         services = new Upload.Services(owners, store, notifier, clock, random, threads);
     }
 
@@ -79,14 +76,6 @@ public final class AppendMessages {
                         .or(() -> DetailMailbox.find(owner.currentOutline(), detail))
                         .orElse(otherwise);
         return begin(account, attempt, mailbox);
-    }
-
-    /**
-     * What filters mail that came for an address with this detail; empty without an active script.
-     * A script that was changed at another node may be missing for a moment.
-     */
-    public Optional<FilteredAccount> filter(AccountId account, String detail) {
-        return ActiveFilter.of(owners.owner(account).cachedOutline(), detail, clock.instant());
     }
 
     /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */

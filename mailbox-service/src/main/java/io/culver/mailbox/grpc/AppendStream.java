@@ -1,5 +1,6 @@
 package io.culver.mailbox.grpc;
 
+import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 final class AppendStream implements StreamObserver<AppendRequest> {
     private final AccountAccess access;
     private final AppendMessages appendMessages;
+    private final ActiveFilter activeFilter;
     private final StreamObserver<AppendResponse> response;
     private final RequestedPieces pieces;
 
@@ -43,9 +45,11 @@ final class AppendStream implements StreamObserver<AppendRequest> {
     AppendStream(
             AccountAccess access,
             AppendMessages appendMessages,
+            ActiveFilter activeFilter,
             StreamObserver<AppendResponse> response) {
         this.access = access;
         this.appendMessages = appendMessages;
+        this.activeFilter = activeFilter;
         this.response = response;
         this.pieces = RequestedPieces.of(response);
     }
@@ -106,7 +110,10 @@ final class AppendStream implements StreamObserver<AppendRequest> {
 
     private Optional<FilteredAccount> filter(AppendRequest.Start start) {
         return start.getRunsFilter()
-                ? appendMessages.filter(IdCodec.accountId(start.getAccountId()), start.getDetail())
+                ? activeFilter.find(
+                        IdCodec.accountId(start.getAccountId()),
+                        start.getDetail(),
+                        FilterCodec.decode(start.getGlobalScripts()))
                 : Optional.empty();
     }
 

@@ -1,6 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.contents.FetchRows;
@@ -63,6 +64,7 @@ import java.util.Optional;
 public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
     private final AccountAccess access;
     private final AppendMessages append;
+    private final ActiveFilter filter;
     private final FetchRows fetch;
     private final ContentCalls contents;
     private final SearchCalls searches;
@@ -71,6 +73,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
     /** The use cases behind this service. */
     public record UseCases(
             AppendMessages append,
+            ActiveFilter filter,
             FetchRows fetch,
             DescribeContents describe,
             ReadContents read,
@@ -81,6 +84,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
             AccountOwners owners, Groups groups, UseCases useCases, Streaming streaming) {
         this.access = new AccountAccess(owners, groups);
         this.append = useCases.append;
+        this.filter = useCases.filter;
         this.fetch = useCases.fetch;
         this.contents = new ContentCalls(access, useCases.describe, useCases.read, streaming);
         this.searches = new SearchCalls(access, useCases.search, useCases.order, streaming);
@@ -89,7 +93,7 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
 
     @Override
     public StreamObserver<AppendRequest> append(StreamObserver<AppendResponse> response) {
-        return new AppendStream(access, append, response);
+        return new AppendStream(access, append, filter, response);
     }
 
     @Override

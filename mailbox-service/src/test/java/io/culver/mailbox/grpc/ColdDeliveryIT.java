@@ -58,9 +58,16 @@ class ColdDeliveryIT {
                 List<String> sent = statements.of(() -> deliver(node));
 
                 // The reservation, the message, the commit; the recipient, and the head with the
-                // outline.
+                // outline. The scripts for all users are read once in five seconds, for all
+                // accounts.
                 assertEquals(
-                        List.of(SELECT + "account_log", SELECT + "login", BATCH, BATCH, BATCH),
+                        List.of(
+                                SELECT + "account_log",
+                                SELECT + "index_manifest",
+                                SELECT + "login",
+                                BATCH,
+                                BATCH,
+                                BATCH),
                         sent);
                 assertTrue(outline < 6_000, outline + " octets");
                 assertEquals(16_385, node.open("INBOX").getStatus().getMessages());

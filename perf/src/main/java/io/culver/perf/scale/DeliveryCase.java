@@ -27,7 +27,9 @@ final class DeliveryCase {
             refused += Accounts.deliver(login, cluster) ? 0 : 1;
         }
         CqlTraffic traffic = trial.awaitSilence(cluster).since(before);
-        double statements = traffic.total().statements() - traffic.ofNodes().statements();
+        // The row of the scripts for all users is read once in five seconds, for all deliveries.
+        long ofNode = traffic.ofNodes().statements() + traffic.of("index_manifest").statements();
+        double statements = traffic.total().statements() - ofNode;
         Findings findings = trial.findings();
         findings.none("refused deliveries", refused);
         findings.atMost("statements for each delivery", statements / accounts, 5);

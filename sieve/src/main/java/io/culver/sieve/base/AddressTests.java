@@ -27,25 +27,34 @@ final class AddressTests {
     private AddressTests() {}
 
     /**
-     * {@code address [COMPARATOR] [ADDRESS-PART] [MATCH-TYPE] [INDEX] <header-list: string-list>
-     * <key-list: string-list>} RFC 5228 §5.1, RFC 5260 §6
+     * {@code address [":mime"] [":anychild"] [COMPARATOR] [ADDRESS-PART] [MATCH-TYPE] [INDEX]
+     * <header-list: string-list> <key-list: string-list>} RFC 5228 §5.1, RFC 5260 §6, RFC 5703 §4.2
      */
     static Condition address(Arguments in) {
         Matching matching = Matching.parse(in);
         AddressPart part = AddressPart.parse(in);
         FieldIndex index = FieldIndex.parse(in, "index");
+        HeaderScope scope = HeaderScope.parse(in);
         List<Template> names = in.texts("a list of header fields");
-        List<Template> keys = in.texts("a list of addresses");
-        return run -> matching.matches(run, part.of(inHeader(run, names, index)), keys);
+        List<Template> keys = matching.keys(in, "a list of addresses");
+        return run -> {
+            List<String> read =
+                    names.stream()
+                            .map(name -> name.expand(run))
+                            .filter(name ->
+                                    scope != HeaderScope.MESSAGE
+                                            || !WITHOUT_ADDRESSES.matcher(name).matches())
+                            .toList();
+            return scope.anyMatch(
+                    run,
+                    header -> matching.matches(run, part.of(inHeader(header, read, index)), keys));
+        };
     }
 
-    private static List<MailAddress> inHeader(Run run, List<Template> names, FieldIndex index) {
+    private static List<MailAddress> inHeader(
+            HeaderScope.Header header, List<String> names, FieldIndex index) {
         List<HeaderField> fields =
-                names.stream()
-                        .map(name -> name.expand(run))
-                        .filter(name -> !WITHOUT_ADDRESSES.matcher(name).matches())
-                        .flatMap(name -> run.header().all(run, name).stream())
-                        .toList();
+                names.stream().flatMap(name -> header.all(name).stream()).toList();
         return index.select(fields).stream()
                 .flatMap(field -> MailAddress.in(field).stream())
                 .toList();
@@ -62,7 +71,7 @@ final class AddressTests {
         for (Template name : names) {
             name.constant().ifPresent(text -> checkEnvelopePart(in, text));
         }
-        List<Template> keys = in.texts("a list of addresses");
+        List<Template> keys = matching.keys(in, "a list of addresses");
         return run -> matching.matches(run, part.of(inEnvelope(run, names)), keys);
     }
 

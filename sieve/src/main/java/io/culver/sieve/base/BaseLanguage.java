@@ -43,9 +43,10 @@ public final class BaseLanguage implements Grammar.Extension {
         grammar.capability("encoded-character")
                 .capability("comparator-i;octet")
                 .capability("comparator-i;ascii-casemap")
-                .capability("comparator-i;ascii-numeric");
+                .capability("comparator-i;ascii-numeric")
+                .capability("comparator-i;unicode-casemap");
         // These only add tags to the commands and tests above.
         grammar.capability("copy").capability("subaddress").capability("relational");
-        grammar.capability("index");
+        grammar.capability("index").capability("regex").capability("mime");
     }
 }

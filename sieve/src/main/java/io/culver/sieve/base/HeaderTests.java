@@ -1,12 +1,10 @@
 package io.culver.sieve.base;
 
-import io.culver.mime.EncodedWords;
 import io.culver.mime.HeaderField;
 import io.culver.sieve.language.Arguments;
 import io.culver.sieve.language.Condition;
 import io.culver.sieve.language.FieldIndex;
 import io.culver.sieve.language.Matching;
-import io.culver.sieve.language.Run;
 import io.culver.sieve.language.Template;
 import java.util.List;
 
@@ -15,36 +13,46 @@ final class HeaderTests {
     private HeaderTests() {}
 
     /**
-     * {@code header [COMPARATOR] [MATCH-TYPE] [INDEX] <header-names: string-list> <key-list:
-     * string-list>} RFC 5228 §5.7, RFC 5260 §6
+     * {@code header [":mime"] [":anychild"] [MIMEOPTS] [COMPARATOR] [MATCH-TYPE] [INDEX]
+     * <header-names: string-list> <key-list: string-list>} RFC 5228 §5.7, RFC 5260 §6, RFC 5703
+     * §4.1
      */
     static Condition header(Arguments in) {
         Matching matching = Matching.parse(in);
         FieldIndex index = FieldIndex.parse(in, "index");
+        HeaderScope scope = HeaderScope.parse(in);
+        MimeOption option = MimeOption.parse(in, scope);
         List<Template> names = in.texts("a list of header fields");
-        List<Template> keys = in.texts("a list of texts");
-        return run -> matching.matches(run, values(run, names, index), keys);
-    }
-
-    private static List<String> values(Run run, List<Template> names, FieldIndex index) {
-        List<HeaderField> fields =
-                names.stream()
-                        .flatMap(name -> run.header().all(run, name.expand(run)).stream())
-                        .toList();
-        return index.select(fields).stream()
-                .map(HeaderField::value)
-                .map(EncodedWords::decode)
-                .toList();
+        List<Template> keys = matching.keys(in, "a list of texts");
+        return run ->
+                scope.anyMatch(
+                        run,
+                        header -> {
+                            List<HeaderField> fields =
+                                    names.stream()
+                                            .flatMap(name -> header.all(name.expand(run)).stream())
+                                            .toList();
+                            List<String> values =
+                                    index.select(fields).stream()
+                                            .flatMap(field -> option.values(run, field))
+                                            .toList();
+                            return matching.matches(run, values, keys);
+                        });
     }
 
     /**
-     * {@code exists <header-names: string-list>}: whether the message has all these fields. RFC
-     * 5228 §5.5
+     * {@code exists [":mime"] [":anychild"] <header-names: string-list>}: whether a header has all
+     * these fields. RFC 5228 §5.5, RFC 5703 §4.3
      */
     static Condition exists(Arguments in) {
+        HeaderScope scope = HeaderScope.parse(in);
         List<Template> names = in.texts("a list of header fields");
         return run ->
-                names.stream().noneMatch(name -> run.header().all(run, name.expand(run)).isEmpty());
+                scope.anyMatch(
+                        run,
+                        header ->
+                                names.stream()
+                                        .noneMatch(name -> header.all(name.expand(run)).isEmpty()));
     }
 
     /** {@code size <":over" / ":under"> <limit: number>} RFC 5228 §5.9 */

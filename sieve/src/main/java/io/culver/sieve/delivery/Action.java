@@ -5,6 +5,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.RawText;
 import io.culver.model.SpecialUse;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -26,9 +27,14 @@ public sealed interface Action {
             Optional<SpecialUse> use,
             Flags flags,
             Optional<RawText> header)
-            implements Action {}
+            implements Action {
+        /** Stores the message as it came, without flags. */
+        public static Store unchanged(MailboxName mailbox) {
+            return new Store(mailbox, false, Optional.empty(), Flags.NONE, Optional.empty());
+        }
+    }
 
-    /** Sends the message to another address, with the same sender. RFC 5228 §4.2 */
+    /** Sends the message to another address. RFC 5228 §4.2 */
     record Redirect(String address, Optional<RawText> header) implements Action {
         /**
          * The field that marks a redirected message with the address to which it had come. Fields
@@ -62,4 +68,35 @@ public sealed interface Action {
             String handle,
             Duration interval)
             implements Action {}
+
+    /**
+     * Sends a notification by mail. RFC 5436 §2.7
+     *
+     * @param recipients those of {@code to} and {@code cc} whom no earlier action notifies
+     * @param from the address of its From field, which may have a display name
+     * @param fields further header fields, the subject among them
+     */
+    record Notify(
+            List<String> recipients,
+            String from,
+            List<String> to,
+            List<String> cc,
+            List<Field> fields,
+            String text)
+            implements Action {
+        public Notify {
+            recipients = List.copyOf(recipients);
+            to = List.copyOf(to);
+            cc = List.copyOf(cc);
+            fields = List.copyOf(fields);
+        }
+
+        /** The same notification for other recipients. */
+        public Notify withRecipients(List<String> others) {
+            return new Notify(others, from, to, cc, fields, text);
+        }
+
+        /** A header field, whose value is in Unicode. */
+        public record Field(String name, String value) {}
+    }
 }

@@ -17,11 +17,12 @@ public record Delivery(
         Content content,
         String sender,
         String recipient,
-        MailboxName mailbox) {
+        MailboxName mailbox,
+        Environment environment) {
 
     /**
-     * The octets of the message. They are read only for a header above 64 KiB and for tests of the
-     * body.
+     * The octets of the message. They are read only for a header above 64 KiB, and for tests of the
+     * body or its parts.
      */
     @FunctionalInterface
     public interface Content {

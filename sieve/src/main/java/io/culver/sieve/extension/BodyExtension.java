@@ -31,7 +31,7 @@ public final class BodyExtension implements Grammar.Extension {
         if ((isRaw ? 1 : 0) + (isText ? 1 : 0) + (types.isPresent() ? 1 : 0) > 1) {
             throw in.error("body has only one of :raw, :content and :text");
         }
-        List<Template> keys = in.texts("a list of texts");
+        List<Template> keys = matching.keys(in, "a list of texts");
         return run -> {
             if (run.delivery().message().structure().body().length() == 0
                     && !run.header().isEnded()) {

@@ -44,7 +44,7 @@ public final class DateExtension implements Grammar.Extension {
         FieldIndex index = FieldIndex.parse(in, "index");
         Template name = in.text("a header field");
         DatePart part = part(in);
-        List<Template> keys = in.texts("a list of texts");
+        List<Template> keys = matching.keys(in, "a list of texts");
         return run -> {
             var fields = index.select(run.header().all(run, name.expand(run)));
             List<String> value =
@@ -66,7 +66,7 @@ public final class DateExtension implements Grammar.Extension {
         Optional<ZoneId> zone = zone(in);
         Matching matching = Matching.parse(in);
         DatePart part = part(in);
-        List<Template> keys = in.texts("a list of texts");
+        List<Template> keys = matching.keys(in, "a list of texts");
         return run -> {
             ZoneId shown = zone.orElse(run.clock().getZone());
             return matching.matches(

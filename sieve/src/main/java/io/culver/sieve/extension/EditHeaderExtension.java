@@ -49,7 +49,8 @@ public final class EditHeaderExtension implements Grammar.Extension {
         FieldIndex index = FieldIndex.parse(in, "editheader");
         Matching matching = Matching.parse(in);
         Template name = name(in);
-        List<Template> patterns = in.count() > 0 ? in.texts("a list of values") : List.of();
+        List<Template> patterns =
+                in.count() > 0 ? matching.keys(in, "a list of values") : List.of();
         return Command.of(run -> {
             String field = name(run, name);
             if (!isProtected(field)) {

@@ -7,6 +7,7 @@ import io.culver.sieve.language.Run;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Which messages get an automatic reply. RFC 5230 §4.5, §4.6 */
 final class ReplyRules {
@@ -26,6 +27,9 @@ final class ReplyRules {
                     "bounces");
 
     private static final Set<String> BULK = Set.of("bulk", "junk", "list");
+
+    /** The keyword, which comments and parameters may follow. */
+    private static final Pattern NO = Pattern.compile("no(?![^ \t(;])");
 
     private ReplyRules() {}
 
@@ -57,10 +61,16 @@ final class ReplyRules {
                 run.header().all(run).stream()
                         .anyMatch(field -> key(field.name()).startsWith("list-"));
         return isOfList
-                || values(run, "Auto-Submitted").stream().anyMatch(value -> !value.equals("no"))
+                || isAutoSubmitted(run)
                 || values(run, "Precedence").stream().anyMatch(BULK::contains)
                 || values(run, "X-Auto-Response-Suppress").stream()
                         .anyMatch(value -> value.contains("all") || value.contains("oof"));
+    }
+
+    /** Whether the message says that a program has sent it. RFC 3834 §5 */
+    static boolean isAutoSubmitted(Run run) {
+        return values(run, "Auto-Submitted").stream()
+                .anyMatch(value -> !NO.matcher(value).lookingAt());
     }
 
     private static List<String> values(Run run, String name) {

@@ -8,6 +8,7 @@ import io.culver.sieve.syntax.SieveLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The actions of one run, and whether the implicit keep applies. RFC 5228 §2.10 */
 public final class ActionList {
@@ -16,6 +17,11 @@ public final class ActionList {
     private final List<Action> withheld = new ArrayList<>();
     private boolean keeps = true;
     private Flags flags = Flags.NONE;
+
+    /** Whether {@code keep} has run, and whether {@code fileinto} has named the same mailbox. */
+    private boolean isKept;
+
+    private boolean isKeptFiled;
 
     ActionList(Run run) {
         this.run = run;
@@ -37,12 +43,19 @@ public final class ActionList {
 
     /** {@code keep} */
     public void keep(Flags stored) {
-        store(run.delivery().mailbox(), false, Optional.empty(), stored);
+        put(run.delivery().mailbox(), false, Optional.empty(), stored);
+        isKept = true;
         keeps = false;
     }
 
     /** Stores the message in a mailbox. Replaces an earlier action for the same mailbox. */
     public void store(
+            MailboxName mailbox, boolean isCreated, Optional<SpecialUse> use, Flags stored) {
+        put(mailbox, isCreated, use, stored);
+        isKeptFiled |= mailbox.equals(run.delivery().mailbox());
+    }
+
+    private void put(
             MailboxName mailbox, boolean isCreated, Optional<SpecialUse> use, Flags stored) {
         var store = new Action.Store(mailbox, isCreated, use, stored, run.header().edited());
         for (int i = 0; i < actions.size(); i++) {
@@ -60,8 +73,7 @@ public final class ActionList {
         for (Action action : actions) {
             if (action instanceof Action.Redirect other) {
                 redirects++;
-                if (MailAddress.ofEnvelope(other.address())
-                        .isSame(MailAddress.ofEnvelope(address))) {
+                if (MailAddress.isSame(other.address(), address)) {
                     return;
                 }
             }
@@ -73,6 +85,39 @@ public final class ActionList {
                             + " addresses");
         }
         add(new Action.Redirect(address, run.header().edited()));
+    }
+
+    /** Notifies those of the recipients whom no earlier action notifies. RFC 5436 §2.7 */
+    public void addNotification(Action.Notify notification) {
+        Action.Notify rest = unsent(notification, actions);
+        int max = run.delivery().environment().notificationsMax();
+        if (notified(actions).size() + rest.recipients().size() > max) {
+            throw run.error("notifications are sent to more than " + max + " addresses");
+        }
+        if (!rest.recipients().isEmpty()) {
+            add(rest);
+        }
+    }
+
+    /** The notification, for each of its recipients once, unless these actions notify them. */
+    static Action.Notify unsent(Action.Notify notification, List<Action> earlier) {
+        var all = new ArrayList<>(notified(earlier));
+        int known = all.size();
+        for (String recipient : notification.recipients()) {
+            if (all.stream().noneMatch(it -> MailAddress.isSame(it, recipient))) {
+                all.add(recipient);
+            }
+        }
+        return notification.withRecipients(all.subList(known, all.size()));
+    }
+
+    private static List<String> notified(List<Action> actions) {
+        return actions.stream()
+                .flatMap(it ->
+                        it instanceof Action.Notify sent
+                                ? sent.recipients().stream()
+                                : Stream.empty())
+                .toList();
     }
 
     /** Adds a reply that is not sent, but excludes other actions as if it were. */
@@ -90,12 +135,13 @@ public final class ActionList {
         actions.add(added);
     }
 
-    /** Checks that the other actions allow this one. RFC 5429 §2.4, RFC 5230 §4.7 */
+    /** Checks that the other actions allow this one. RFC 5429 §2.4, RFC 5230 §4.7, RFC 5435 §7 */
     private void checkCombination(Action added) {
         for (Action action : actions) {
             boolean isAllowed =
                     switch (action) {
-                        case Action.Reject reject -> false;
+                        case Action.Reject reject -> added instanceof Action.Notify;
+                        case Action.Notify notify -> true;
                         case Action.Reply reply ->
                                 !(added instanceof Action.Reject || added instanceof Action.Reply);
                         case Action.Store store -> !(added instanceof Action.Reject);
@@ -113,7 +159,22 @@ public final class ActionList {
             case Action.Redirect redirect -> "redirect";
             case Action.Reject reject -> "reject";
             case Action.Reply reply -> "vacation";
+            case Action.Notify notify -> "notify";
         };
+    }
+
+    /** The action that keeps the message, after {@link #finish}; empty if it is not kept. */
+    Optional<Action.Store> kept() {
+        return actions.stream()
+                .filter(action -> isKept && action instanceof Action.Store)
+                .map(Action.Store.class::cast)
+                .filter(store -> store.mailbox().equals(run.delivery().mailbox()))
+                .findFirst();
+    }
+
+    /** Whether {@code fileinto} has named the mailbox of {@code keep}. */
+    boolean isKeptFiled() {
+        return isKeptFiled;
     }
 
     List<Action> finish() {

@@ -7,12 +7,18 @@ import io.culver.sieve.syntax.SieveException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The arguments of one command or test. Take the tags first, in any order, then the positional
  * arguments in their order. RFC 5228 §2.6
  */
 public final class Arguments {
+    /** What a pass of a loop pays for each command or test, and for each character of a string. */
+    private static final int STEPS_OF_CALL = 100;
+
+    private static final int STEPS_OF_CHAR = 4;
+
     private final Call call;
     private final Compiler compiler;
 
@@ -204,6 +210,43 @@ public final class Arguments {
         isBlockTaken = true;
         return compiler.block(
                 call.block().orElseThrow(() -> error(call.name() + " needs a block in braces")));
+    }
+
+    /**
+     * Takes the block of a loop. Commands and constant strings cost few steps, since a script has a
+     * limited number of them. In a loop they have not, so each pass pays for the length of the
+     * block.
+     */
+    public Command loop(Optional<String> name) {
+        compiler.loops().add(name);
+        Command block = block();
+        compiler.loops().removeLast();
+        long steps = steps(call);
+        return run -> {
+            run.spend(steps);
+            return block.run(run);
+        };
+    }
+
+    private static long steps(Call call) {
+        long steps = STEPS_OF_CALL;
+        for (Argument argument : call.arguments()) {
+            if (argument instanceof Argument.Strings strings) {
+                steps +=
+                        strings.values().stream()
+                                .mapToLong(it -> STEPS_OF_CHAR * (it.length() + 4L))
+                                .sum();
+            }
+        }
+        return steps
+                + Stream.concat(call.tests().stream(), call.block().orElse(List.of()).stream())
+                        .mapToLong(Arguments::steps)
+                        .sum();
+    }
+
+    /** The names of the loops around this command, from the outermost; empty for one without. */
+    public List<Optional<String>> loops() {
+        return List.copyOf(compiler.loops());
     }
 
     /** Checks that nothing is left. */

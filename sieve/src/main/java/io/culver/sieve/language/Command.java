@@ -10,6 +10,8 @@ public interface Command {
         NEXT,
         /** Nothing more of this script. RFC 6609 §3.3 */
         RETURN,
+        /** Nothing more of the loop that {@code break} has named. RFC 5703 §3 */
+        BREAK,
         STOP
     }
 

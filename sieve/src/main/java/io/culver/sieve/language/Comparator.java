@@ -1,5 +1,7 @@
 package io.culver.sieve.language;
 
+import io.culver.mime.UnicodeCasemap;
+import io.culver.sieve.syntax.SieveLimits;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -25,6 +27,28 @@ enum Comparator {
             return folded.toString();
         }
     },
+    /** RFC 5051 */
+    UNICODE_CASEMAP("i;unicode-casemap") {
+        private static final int STEPS_EACH = 8;
+
+        @Override
+        void pay(Run run, String text) {
+            run.spend(1L + (long) STEPS_EACH * text.length());
+            long length = text.codePoints().mapToLong(c -> UnicodeCasemap.of(c).length()).sum();
+            if (length > SieveLimits.DECOMPOSED_CHARS_MAX) {
+                throw run.error("a text is too long for i;unicode-casemap");
+            }
+            run.spend(length);
+        }
+
+        @Override
+        String fold(String text) {
+            var folded = new StringBuilder(text.length());
+            text.codePoints().forEach(c -> folded.append(UnicodeCasemap.of(c)));
+            return folded.toString();
+        }
+    },
+
     /** Compares leading digits. Texts without them are equal, and greater than all numbers. */
     ASCII_NUMERIC("i;ascii-numeric") {
         @Override
@@ -64,6 +88,11 @@ enum Comparator {
             }
         }
         return Optional.empty();
+    }
+
+    /** Spends the steps for folding a text. */
+    void pay(Run run, String text) {
+        run.spend(1L + text.length());
     }
 
     /** Returns the same text for all texts that this comparator treats as equal. */

@@ -20,6 +20,9 @@ public final class Compiler {
     private final String text;
     private final Set<String> required = new HashSet<>();
 
+    /** The names of the loops around the current command, from the outermost; empty for none. */
+    private final List<Optional<String>> loops = new ArrayList<>();
+
     private Compiler(Grammar grammar, String text) {
         this.grammar = grammar;
         this.text = text;
@@ -46,6 +49,10 @@ public final class Compiler {
 
     String text() {
         return text;
+    }
+
+    List<Optional<String>> loops() {
+        return loops;
     }
 
     boolean requires(String capability) {

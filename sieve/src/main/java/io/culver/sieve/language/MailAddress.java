@@ -92,8 +92,14 @@ public record MailAddress(String local, String domain) {
     }
 
     /** Whether both are one mailbox: a domain has no case, and may have two spellings. */
-    boolean isSame(MailAddress other) {
-        return local.equals(other.local) && asciiDomain().equalsIgnoreCase(other.asciiDomain());
+    public static boolean isSame(String path, String otherPath) {
+        MailAddress one = ofEnvelope(path);
+        MailAddress other = ofEnvelope(otherPath);
+        return one.local.equals(other.local) && one.hasDomainOf(other);
+    }
+
+    public boolean hasDomainOf(MailAddress other) {
+        return asciiDomain().equalsIgnoreCase(other.asciiDomain());
     }
 
     private String asciiDomain() {

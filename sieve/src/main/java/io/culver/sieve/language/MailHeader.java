@@ -59,7 +59,12 @@ public final class MailHeader {
 
     /** The fields with this name, ignoring case. Also spends the steps for parsing their values. */
     public List<HeaderField> all(Run run, String name) {
-        List<HeaderField> fields = all(run).stream().filter(field -> isNamed(field, name)).toList();
+        return named(run, all(run), name);
+    }
+
+    /** As {@link #all(Run, String)}, among these fields. */
+    static List<HeaderField> named(Run run, List<HeaderField> all, String name) {
+        List<HeaderField> fields = all.stream().filter(field -> isNamed(field, name)).toList();
         for (HeaderField field : fields) {
             run.spend((long) STEPS_EACH * field.value().octets().length());
         }
@@ -127,6 +132,13 @@ public final class MailHeader {
             }
         }
         return fields;
+    }
+
+    /** Whether the header is so long that its last fields may be missing here. */
+    public boolean isCut(Run run) {
+        run.spend(octets.length());
+        return octets.length() >= MimeLimits.HEADER_OCTETS_MAX
+                || octets.chars().filter(c -> c == '\n').count() > MimeLimits.HEADER_LINES_MAX;
     }
 
     /** Whether a blank line ends the header. Without one, the message has no body. RFC 5173 §4 */

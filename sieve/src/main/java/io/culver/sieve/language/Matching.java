@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** The match type and comparator of a test. RFC 5228 §2.7, RFC 5231 */
+/** The match type and comparator of a test. RFC 5228 §2.7, RFC 5231, draft-murchison-sieve-regex */
 public final class Matching {
     private static final int[] NONE = {};
     private static final String RELATIONAL = "relational";
@@ -15,7 +15,9 @@ public final class Matching {
     /** The relation of {@code :count} and {@code :value}. */
     private final Relation relation;
 
-    /** Whether {@code :matches} sets the match values of the variables extension. */
+    /**
+     * Whether {@code :matches} and {@code :regex} set the match values of the variables extension.
+     */
     private final boolean isSetting;
 
     private Matching(Comparator comparator, Type type, Relation relation, boolean isSetting) {
@@ -28,24 +30,33 @@ public final class Matching {
     /** Takes {@code [COMPARATOR] [MATCH-TYPE]} from the tags. */
     public static Matching parse(Arguments in) {
         Comparator comparator = comparator(in);
-        Matching found = new Matching(comparator, Type.IS, Relation.EQ, true);
+        boolean isSetting = in.requires("variables");
+        Matching found = new Matching(comparator, Type.IS, Relation.EQ, isSetting);
         int types = 0;
         for (Type type : Type.values()) {
             String tag = type.name().toLowerCase(Locale.ROOT);
             Optional<Relation> relation =
                     type.isRelational
                             ? in.constant(tag, RELATIONAL).map(name -> relation(in, name))
-                            : in.flag(tag) ? Optional.of(Relation.EQ) : Optional.empty();
+                            : in.flag(tag, type == Type.REGEX ? tag : Grammar.NONE)
+                                    ? Optional.of(Relation.EQ)
+                                    : Optional.empty();
             if (relation.isPresent()) {
-                found = new Matching(comparator, type, relation.get(), true);
+                found = new Matching(comparator, type, relation.get(), isSetting);
                 types++;
             }
         }
         if (types > 1) {
-            throw in.error("a test has only one of :is, :contains, :matches, :count and :value");
+            throw in.error(
+                    "a test has only one of :is, :contains, :matches, :regex, :count and :value");
         }
         if (found.isPattern() && comparator == Comparator.ASCII_NUMERIC) {
             throw in.error("the comparator i;ascii-numeric compares only whole numbers");
+        }
+        if (found.type == Type.REGEX
+                && comparator != Comparator.OCTET
+                && comparator != Comparator.ASCII_CASEMAP) {
+            throw in.error(":regex takes only the comparators i;octet and i;ascii-casemap");
         }
         return found;
     }
@@ -56,8 +67,8 @@ public final class Matching {
                 Comparator.named(name)
                         .orElseThrow(
                                 () -> in.error("the comparator \"" + name + "\" is not supported"));
-        if (comparator == Comparator.ASCII_NUMERIC) {
-            in.check("this comparator", "comparator-i;ascii-numeric");
+        if (comparator == Comparator.ASCII_NUMERIC || comparator == Comparator.UNICODE_CASEMAP) {
+            in.check("this comparator", "comparator-" + name.toLowerCase(Locale.ROOT));
         }
         return comparator;
     }
@@ -69,6 +80,20 @@ public final class Matching {
             }
         }
         throw in.error("the relation must be \"gt\", \"ge\", \"lt\", \"le\", \"eq\" or \"ne\"");
+    }
+
+    /**
+     * Takes the keys, and checks those that are regular expressions without variables.
+     *
+     * @param what names them in the error message if they are missing
+     */
+    public List<Template> keys(Arguments in, String what) {
+        List<Template> keys = in.texts(what);
+        if (type == Type.REGEX) {
+            keys.forEach(key ->
+                    key.constant().ifPresent(it -> PosixPattern.parse(it, false, in::error)));
+        }
+        return keys;
     }
 
     /** The same match type and comparator, but without match values for the variables extension. */
@@ -91,21 +116,22 @@ public final class Matching {
         List<String> compared =
                 type == Type.COUNT ? List.of(Integer.toString(values.size())) : values;
         for (String value : compared) {
-            run.spend(1L + value.length());
+            comparator.pay(run, value);
             String folded = comparator.fold(value);
             int[] characters = isPattern() ? folded.codePoints().toArray() : NONE;
             for (String key : keys) {
-                run.spend(1L + key.length());
+                comparator.pay(run, key);
                 boolean isMatch =
                         switch (type) {
                             case IS -> folded.equals(comparator.fold(key));
                             case CONTAINS ->
                                     Wildcards.around(comparator.fold(key))
-                                            .match(run, characters)
+                                            .match(run, characters, NONE)
                                             .isPresent();
                             case MATCHES -> matchesPattern(run, value, characters, key);
+                            case REGEX -> matchesRegex(run, value, folded, key);
                             case COUNT, VALUE -> {
-                                run.spend(value.length());
+                                comparator.pay(run, value);
                                 yield relation.holds(comparator.compare(value, key));
                             }
                         };
@@ -122,18 +148,32 @@ public final class Matching {
     }
 
     private boolean matchesPattern(Run run, String value, int[] characters, String pattern) {
-        Wildcards wildcards = Wildcards.of(comparator.fold(pattern));
-        Optional<int[]> starts = wildcards.match(run, characters);
+        Wildcards wildcards;
+        int[] origins = NONE;
+        if (comparator == Comparator.UNICODE_CASEMAP) {
+            comparator.pay(run, value);
+            origins = Wildcards.origins(value);
+            wildcards = Wildcards.of(pattern).decomposed(); // a full-width star is no wildcard
+        } else {
+            wildcards = Wildcards.of(comparator.fold(pattern));
+        }
+        Optional<int[]> starts = wildcards.match(run, characters, origins);
         if (isSetting && starts.isPresent()) {
             run.variables().matched(wildcards.values(value, starts.get()));
         }
         return starts.isPresent();
     }
 
+    private boolean matchesRegex(Run run, String value, String folded, String pattern) {
+        Regex regex = Regex.of(run, pattern, comparator == Comparator.ASCII_CASEMAP);
+        return regex.isFoundIn(run, value, folded, isSetting);
+    }
+
     private enum Type {
         IS(false),
         CONTAINS(false),
         MATCHES(false),
+        REGEX(false),
         COUNT(true),
         VALUE(true);
 

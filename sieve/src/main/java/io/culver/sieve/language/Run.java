@@ -2,7 +2,6 @@ package io.culver.sieve.language;
 
 import io.culver.sieve.delivery.Account;
 import io.culver.sieve.delivery.Delivery;
-import io.culver.sieve.delivery.Outcome;
 import io.culver.sieve.delivery.Outcome.SeenId;
 import io.culver.sieve.syntax.Position;
 import io.culver.sieve.syntax.SieveException;
@@ -13,9 +12,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one execution of a script. */
-public final class Run {
+public final class Run implements AutoCloseable {
     private final Delivery delivery;
     private final Account account;
     private final Clock clock;
@@ -24,26 +24,15 @@ public final class Run {
     private final List<SeenId> seen = new ArrayList<>();
     private final Map<Class<?>, Object> states = new HashMap<>();
     private Variables variables = Variables.create();
+    private @Nullable MimeParts parts;
     private Position position = Position.START;
     private long steps = SieveLimits.STEPS_MAX;
 
-    private Run(Delivery delivery, Account account, Clock clock) {
+    Run(Delivery delivery, Account account, Clock clock, MailHeader header) {
         this.delivery = delivery;
         this.account = account;
         this.clock = clock;
-        this.header = MailHeader.of(delivery);
-    }
-
-    /**
-     * Runs a script.
-     *
-     * @param clock the time, and the user's time zone
-     * @throws SieveException if the script has an error or exceeds a limit
-     */
-    public static Outcome of(Command script, Delivery delivery, Account account, Clock clock) {
-        var run = new Run(delivery, account, clock);
-        script.run(run);
-        return new Outcome(run.actions.finish(), run.seen);
+        this.header = header;
     }
 
     public Delivery delivery() {
@@ -60,6 +49,13 @@ public final class Run {
 
     public MailHeader header() {
         return header;
+    }
+
+    public MimeParts parts() {
+        if (parts == null) {
+            parts = new MimeParts(this);
+        }
+        return parts;
     }
 
     public ActionList actions() {
@@ -89,6 +85,10 @@ public final class Run {
         seen.add(id);
     }
 
+    List<SeenId> seen() {
+        return seen;
+    }
+
     /** The state that an extension has in this run; the first call creates it. */
     public <T> T state(Class<T> type, Supplier<T> initial) {
         return type.cast(states.computeIfAbsent(type, key -> initial.get()));
@@ -110,5 +110,12 @@ public final class Run {
     /** An error in the current command. */
     public SieveException error(String text) {
         return new SieveException(position, text);
+    }
+
+    @Override
+    public void close() {
+        if (parts != null) {
+            parts.close();
+        }
     }
 }

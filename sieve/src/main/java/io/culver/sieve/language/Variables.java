@@ -15,13 +15,13 @@ public final class Variables {
     private static final int VARIABLES_MAX = 255;
 
     /** Characters of a value; a longer one is cut. RFC 5229 §6 requires at least 4000. */
-    private static final int VALUE_CHARS_MAX = 4000;
+    public static final int VALUE_CHARS_MAX = 4000;
 
     private final Map<String, String> own = new HashMap<>();
     private final Map<String, String> global;
     private final Set<String> globalNames = new HashSet<>();
 
-    /** What the last successful {@code :matches} matched: the whole text, then each wildcard. */
+    /** What the last successful test matched: the whole, then each wildcard or group. */
     private List<String> matches = List.of();
 
     private Variables(Map<String, String> global) {

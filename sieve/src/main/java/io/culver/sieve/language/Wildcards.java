@@ -1,9 +1,11 @@
 package io.culver.sieve.language;
 
+import io.culver.mime.UnicodeCasemap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * A pattern of {@code :matches} or {@code :contains}: {@code *} matches any characters, {@code ?}
@@ -37,6 +39,30 @@ final class Wildcards {
         return new Wildcards(Arrays.copyOf(written, length));
     }
 
+    /** The same pattern for texts that i;unicode-casemap has folded. */
+    Wildcards decomposed() {
+        return new Wildcards(
+                Arrays.stream(pattern)
+                        .flatMap(c -> c < 0 ? IntStream.of(c) : UnicodeCasemap.of(c).codePoints())
+                        .toArray());
+    }
+
+    /**
+     * For each code point of a text that i;unicode-casemap has folded, and for its end, how many
+     * characters of the text have begun before it.
+     */
+    static int[] origins(String text) {
+        IntStream.Builder origins = IntStream.builder().add(0);
+        int[] characters = text.codePoints().toArray();
+        for (int i = 0; i < characters.length; i++) {
+            String folded = UnicodeCasemap.of(characters[i]);
+            for (int left = folded.codePointCount(0, folded.length()); left > 0; left--) {
+                origins.add(i + 1);
+            }
+        }
+        return origins.build().toArray();
+    }
+
     /** The pattern of all texts that contain this one. */
     static Wildcards around(String text) {
         int[] characters = text.codePoints().toArray();
@@ -50,8 +76,10 @@ final class Wildcards {
     /**
      * Matches the code points of a text. Returns where each element of the pattern matched, and the
      * end; absent if the text does not match.
+     *
+     * @param origins the result of {@link #origins}; empty if the text was not decomposed
      */
-    Optional<int[]> match(Run run, int[] characters) {
+    Optional<int[]> match(Run run, int[] characters, int[] origins) {
         int[] starts = new int[pattern.length + 1];
         int star = -1;
         int p = 0;
@@ -64,8 +92,14 @@ final class Wildcards {
                 star = p++;
                 n = p == pattern.length ? characters.length : n; // a final star matches the rest
             } else if (p < pattern.length && (pattern[p] == ONE || pattern[p] == characters[n])) {
-                p++;
                 n++;
+                // A question mark matches all code points into which a character was decomposed.
+                while (pattern[p] == ONE
+                        && n + 1 < origins.length
+                        && origins[n] == origins[n + 1]) {
+                    n++;
+                }
+                p++;
             } else if (star >= 0) {
                 n = starts[star + 1] + 1;
                 p = star + 1;
@@ -77,7 +111,13 @@ final class Wildcards {
             starts[p++] = n;
         }
         starts[p] = n;
-        return p == pattern.length ? Optional.of(starts) : Optional.empty();
+        if (p < pattern.length) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                origins.length == 0
+                        ? starts
+                        : Arrays.stream(starts).map(it -> origins[it]).toArray());
     }
 
     /**

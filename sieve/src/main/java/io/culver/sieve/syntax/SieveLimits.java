@@ -53,5 +53,24 @@ public final class SieveLimits {
 
     public static final int BODY_OCTETS_MAX = 4 << 20;
 
+    // Regular expressions
+
+    /** Elements of a regular expression, if each counted repetition is written out. */
+    public static final int REGEX_SIZE_MAX = 10_000;
+
+    /** Those of them that are not plain characters. The library recurses once for each. */
+    public static final int REGEX_OPERATORS_MAX = 2500;
+
+    /** The highest count of a repetition, as in RE2. POSIX requires 255. */
+    public static final int REGEX_COUNT_MAX = 1000;
+
+    // Other extensions
+
+    /** Characters of a text after i;unicode-casemap has decomposed it: one may become 18. */
+    public static final int DECOMPOSED_CHARS_MAX = 4 << 20;
+
+    /** Addresses of a mailto URI, and its other header fields. */
+    public static final int MAILTO_PARTS_MAX = 32;
+
     private SieveLimits() {}
 }

@@ -7,8 +7,13 @@ import io.culver.mailbox.operation.api.OperationType;
 import io.culver.mailbox.operation.api.Output;
 import io.culver.mailbox.operation.api.TextForms;
 import io.culver.model.GroupName;
+import io.culver.model.sieve.ScriptText;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.OperationsClient;
+import io.culver.standalone.config.ScriptFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -145,7 +150,18 @@ final class OperationCommand implements Callable<Integer>, Output {
                 .toList();
     }
 
+    private static ScriptText script(Path file) {
+        try {
+            return new ScriptText(ScriptFiles.valid(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private Object parse(Field field, String text) {
+        if (field.type() == ScriptText.class) {
+            return script(Path.of(text));
+        }
         String name =
                 field.argument().option().isEmpty() ? label(field) : field.argument().option();
         try {

@@ -1,19 +1,12 @@
 package io.culver.standalone.command;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import io.culver.sieve.SieveLanguage;
-import io.culver.sieve.syntax.SieveLimits;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ScriptsClient;
+import io.culver.standalone.config.ScriptFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
@@ -24,10 +17,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code culver sieve}: the scripts that filter the mail of a user. */
+/** {@code culver sieve}: the scripts that filter mail. */
 @Command(
         name = "sieve",
-        description = "Lists and changes the Sieve scripts of a user.",
+        description = "Lists and changes the Sieve scripts of a user, and those for all users.",
         addMethodSubcommands = false) // CommandTree adds them
 public final class SieveCommand {
     @Mixin private RunningService service = new RunningService();
@@ -71,46 +64,8 @@ public final class SieveCommand {
             @Parameters(index = "0", paramLabel = "FILE", description = "The script, in UTF-8.")
                     Path file)
             throws IOException {
-        var _ = valid(file);
+        var _ = ScriptFiles.valid(file);
         return 0;
-    }
-
-    /** Reads a script. Fails if it has an error. */
-    private static String valid(Path file) throws IOException {
-        String text = read(file);
-        new SieveLanguage()
-                .error(text)
-                .ifPresent(error -> {
-                    throw new IllegalArgumentException(file + ": " + error);
-                });
-        return text;
-    }
-
-    /**
-     * The text without a byte order mark, which would hide the first line from editors of rules.
-     */
-    private static String read(Path file) throws IOException {
-        if (Files.isDirectory(file)) {
-            throw new IllegalArgumentException(file + " is a directory; name a script");
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            // So many octets are more characters than a script may have.
-            int max = 4 * SieveLimits.SCRIPT_CHARS_MAX;
-            byte[] octets = in.readNBytes(max);
-            if (octets.length == max) {
-                throw new IllegalArgumentException(file + ": the script is too long");
-            }
-            CharBuffer text = CharBuffer.allocate(octets.length);
-            boolean isUtf8 =
-                    !UTF_8.newDecoder().decode(ByteBuffer.wrap(octets), text, true).isError();
-            String decoded = text.flip().toString();
-            if (!isUtf8) {
-                throw new IllegalArgumentException(
-                        "%s: line %d is not in UTF-8; save the script in that encoding"
-                                .formatted(file, (decoded + " ").lines().count()));
-            }
-            return decoded.startsWith("\uFEFF") ? decoded.substring(1) : decoded;
-        }
     }
 
     @Command(name = "put", description = "Adds or replaces a script.")
@@ -119,7 +74,7 @@ public final class SieveCommand {
             @Parameters(index = "2", paramLabel = "FILE", description = "The script, in UTF-8.")
                     Path file)
             throws IOException {
-        String text = valid(file);
+        String text = ScriptFiles.valid(file);
         return print(
                 script.account,
                 client -> {

@@ -81,6 +81,7 @@ public final class Settings implements AutoCloseable {
                         ImapSettings.class,
                         LmtpSettings.class,
                         SieveSettings.class,
+                        FilterSettings.class,
                         LoginSettings.class,
                         LimitSettings.class,
                         ThrottleSettings.class,
@@ -116,6 +117,10 @@ public final class Settings implements AutoCloseable {
 
     public LmtpSettings lmtp() {
         return bound(LmtpSettings.class);
+    }
+
+    public FilterSettings filters() {
+        return bound(FilterSettings.class);
     }
 
     public SieveSettings sieve() {

@@ -62,7 +62,9 @@ final class FrontendRoles {
     }
 
     void startLmtp(Nodes mailbox) throws IOException {
-        LmtpConfig config = LmtpConfigs.config(settings.lmtp(), settings.limits(), process.data());
+        LmtpConfig config =
+                LmtpConfigs.config(
+                        settings.lmtp(), settings.filters(), settings.limits(), process.data());
         process.warmUp();
         var transport = new SharedTransport(certificates());
         lmtp =

@@ -4,6 +4,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.relay.Relay;
 import io.culver.model.DataSize;
+import io.culver.standalone.config.FilterSettings;
 import io.culver.standalone.config.LimitSettings;
 import io.culver.standalone.config.LmtpSettings;
 import io.culver.standalone.config.NumberRange;
@@ -18,21 +19,24 @@ import java.util.Optional;
 final class LmtpConfigs {
     private LmtpConfigs() {}
 
-    static LmtpConfig config(LmtpSettings settings, LimitSettings limits, Path data)
+    static LmtpConfig config(
+            LmtpSettings settings, FilterSettings filters, LimitSettings limits, Path data)
             throws IOException {
         int mebibytes =
                 NumberRange.between(
                         1, 1024, "culver.limits.message-mebibytes", limits.messageMebibytes());
+        String host = hostName();
         return new LmtpConfig(
                 Addresses.of("culver.lmtp", settings.address(), settings.port()),
                 Optional.of(settings.socket()).filter(it -> !it.isEmpty()).map(Path::of),
-                hostName(),
+                host,
                 DataSize.ofMebibytes(mebibytes),
                 PrivateFiles.createDirectories(data.resolve("incoming")),
                 ImapConfigs.networks(
                         "culver.lmtp.proxy-protocol-from", settings.proxyProtocolFrom()),
                 ImapConfigs.networks("culver.lmtp.xclient-from", settings.xclientFrom()),
-                settings.rejectOverQuota());
+                settings.rejectOverQuota(),
+                FilterConfigs.config(filters, host));
     }
 
     /** The MTA for mail that Sieve scripts send. */

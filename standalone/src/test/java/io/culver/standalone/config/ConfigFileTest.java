@@ -37,7 +37,7 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
-              sieve: {enabled: true, port: 25}
+              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, spam-header: s, spam-score-max: 7.5, virus-header: v}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
@@ -209,6 +209,7 @@ class ConfigFileTest {
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
+            assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
             assertEquals(

@@ -5,6 +5,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Network;
+import io.culver.model.sieve.ScriptText;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -27,6 +28,7 @@ public final class TextForms {
                     Map.entry(LoginName.class, LoginName::new),
                     Map.entry(MailboxName.class, MailboxName::new),
                     Map.entry(Network.class, Network::parse),
+                    Map.entry(ScriptText.class, ScriptText::new),
                     Map.entry(String.class, text -> text));
 
     private TextForms() {}
