@@ -12,7 +12,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.OperationsClient;
 import io.culver.standalone.config.ScriptFiles;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -154,7 +153,7 @@ final class OperationCommand implements Callable<Integer>, Output {
         try {
             return new ScriptText(ScriptFiles.valid(file));
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw new IllegalArgumentException(ErrorText.of(e), e);
         }
     }
 
