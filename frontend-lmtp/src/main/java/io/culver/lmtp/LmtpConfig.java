@@ -1,5 +1,6 @@
 package io.culver.lmtp;
 
+import io.culver.lmtp.filter.FilterConfig;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
 import io.culver.model.Network;
@@ -20,6 +21,7 @@ import java.util.Optional;
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
  * @param proxies networks whose clients may report other clients by XCLIENT
  * @param rejectsOverQuota whether mail to a full account bounces; otherwise the MTA tries again
+ * @param filters what the operator has set for Sieve scripts
  */
 public record LmtpConfig(
         InetSocketAddress address,
@@ -30,7 +32,8 @@ public record LmtpConfig(
         Path directory,
         List<Network> balancers,
         List<Network> proxies,
-        boolean rejectsOverQuota) {
+        boolean rejectsOverQuota,
+        FilterConfig filters) {
 
     public LmtpConfig {
         balancers = List.copyOf(balancers);

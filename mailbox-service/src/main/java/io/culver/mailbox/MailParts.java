@@ -5,11 +5,13 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DescribeContents;
 import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.follow.FollowedAccounts;
 import io.culver.mailbox.grpc.AccountMovesGrpcService;
 import io.culver.mailbox.grpc.AdministrationGrpcService;
@@ -67,6 +69,7 @@ final class MailParts {
     private final NewMailNotices notices;
     private final DamagedContents damages;
     private final AccountUidls uidls;
+    private final StoredGlobalScripts globalScripts;
     private final Optional<ObjectCommands> objects;
     private final MessagesGrpcService.UseCases messages;
 
@@ -88,6 +91,8 @@ final class MailParts {
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         damages = new DamagedContents(node.meters());
         uidls = new AccountUidls(store.uidls(), owners);
+        globalScripts =
+                new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
         objects =
                 node.objects()
@@ -117,6 +122,7 @@ final class MailParts {
         var sortKeys = new SortKeys(describe, store, sortHeap, threads);
         return new MessagesGrpcService.UseCases(
                 new AppendMessages(owners, store, notices, node.clock(), node.random(), threads),
+                new ActiveFilter(owners, globalScripts, node.clock()),
                 new FetchRows(owners),
                 describe,
                 new ReadContents(store, threads, damages),
@@ -154,6 +160,7 @@ final class MailParts {
                                 revokedLogins,
                                 restoreMail,
                                 uidls,
+                                globalScripts,
                                 dialogues,
                                 objects),
                         streaming),

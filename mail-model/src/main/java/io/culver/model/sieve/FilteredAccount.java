@@ -11,12 +11,13 @@ import java.util.Set;
 /**
  * What is needed to filter a message for an account.
  *
- * @param script the active Sieve script
+ * @param script the active Sieve script; empty if there is none
  * @param included the scripts that it may include, by name
  * @param mailboxes empty if no script can test which exist
  * @param nameForm the form of mailbox names; from a mailbox node, only the account's own
  * @param mailbox where {@code keep} stores the message
  * @param seen keys of remembered ids, as {@link SeenIds} makes them
+ * @param global the stored scripts for all users, if the {@link FilterOffer} has another version
  */
 public record FilteredAccount(
         String script,
@@ -24,7 +25,8 @@ public record FilteredAccount(
         List<ListedMailbox> mailboxes,
         Optional<NameForm> nameForm,
         MailboxName mailbox,
-        Set<String> seen) {
+        Set<String> seen,
+        Optional<GlobalScripts> global) {
     public FilteredAccount {
         included = Map.copyOf(included);
         mailboxes = List.copyOf(mailboxes);
@@ -39,6 +41,7 @@ public record FilteredAccount(
                 mailboxes,
                 Optional.of(setting.forAccount(nameForm)),
                 mailbox,
-                seen);
+                seen,
+                global);
     }
 }

@@ -83,6 +83,7 @@ public final class Settings implements AutoCloseable {
                         NameSettings.class,
                         LmtpSettings.class,
                         SieveSettings.class,
+                        FilterSettings.class,
                         LoginSettings.class,
                         LimitSettings.class,
                         ThrottleSettings.class,
@@ -126,6 +127,10 @@ public final class Settings implements AutoCloseable {
 
     public LmtpSettings lmtp() {
         return bound(LmtpSettings.class);
+    }
+
+    public FilterSettings filters() {
+        return bound(FilterSettings.class);
     }
 
     public SieveSettings sieve() {

@@ -74,6 +74,7 @@ final class FrontendRoles {
         LmtpConfig config =
                 LmtpConfigs.config(
                         settings.lmtp(),
+                        settings.filters(),
                         settings.limits(),
                         settings.names().form(),
                         process.data());

@@ -41,7 +41,7 @@ class ConfigFileTest {
                 relay: r
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
-              sieve: {enabled: true, port: 25}
+              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, spam-header: s, spam-score-max: 7.5, virus-header: v}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
@@ -236,6 +236,7 @@ class ConfigFileTest {
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
             assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
+            assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
             assertEquals(

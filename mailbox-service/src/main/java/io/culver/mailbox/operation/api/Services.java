@@ -2,6 +2,7 @@ package io.culver.mailbox.operation.api;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.session.RevokedLogins;
+import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.objects.ObjectCommands;
@@ -18,6 +19,7 @@ public record Services(
         RevokedLogins logins,
         RestoreMail restoreMail,
         AccountUidls uidls,
+        StoredGlobalScripts globalScripts,
         DialogueFollowers dialogues,
         Optional<ObjectCommands> objects) {
     /** Fails with {@code CANNOT} if the node has no bucket. */
