@@ -216,6 +216,14 @@ groups:
         annotations:
           summary: "{{ $labels.alarm }}: the class audit in the log names the user or address"
           runbook: docs/monitoring.md#misuse
+      - alert: CulverSpamFilterAway
+        expr: >-
+          culver_spam_filter_away == 1
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The spam filter does not learn from {{ $labels.instance }}"
+          runbook: docs/spam.md#when-the-filter-is-away
       - alert: CulverIndexCopiesDiscarded
         expr: >-
           increase(search_copies_discarded_total[1h]) > 0

@@ -142,7 +142,7 @@ culver:
     # days, 12h twelve hours.
     retention: 14d
     # How many accounts per second each node checks for data that is older than the retention period, to
-    # delete it. 0 checks only accounts that change. A check without deletion costs four small reads.
+    # delete it. 0 checks only accounts that change. A check without deletion costs five small reads.
     swept-accounts-per-second: 10
     # How many messages the mailbox service scans itself for one SEARCH, if the search service is
     # unavailable or still indexes the account. It also stops at 64 MiB and after ten seconds. Larger
@@ -170,6 +170,25 @@ culver:
     storage: unlimited
     messages: unlimited
     mailboxes: unlimited
+
+  # A spam filter that learns what users move into Junk and out of it. Set the same values in all mailbox nodes.
+  spam:
+    # The URL of Rspamd's controller, such as http://127.0.0.1:11334. Empty: none.
+    rspamd: ""
+    # The controller's password, or a file with it, which is read again for each message.
+    password: ""
+    password-file: ""
+    # For other filters, the path of a program. It gets spam or ham and an id as arguments, and the message
+    # on its input. Empty: none.
+    command: ""
+    # How long the filter may take for one message. Then it is sent again.
+    timeout: 30s
+
+  expiry:
+    # After how many days mail is expunged from Trash and from Junk, such as 30d, or never; for accounts for
+    # which ./culver account expiry has set nothing. Set the same values in all mailbox nodes.
+    trash: never
+    junk: never
 
   search:
     # Where the search service listens if it is a process of its own.

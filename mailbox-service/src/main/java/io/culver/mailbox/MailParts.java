@@ -81,7 +81,7 @@ final class MailParts {
         threads = node.threads().calls();
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
-        damages = new DamagedContents(node.meters());
+        damages = node.damages();
         messages = messages(textSearch);
         objects =
                 node.objects()
@@ -140,7 +140,13 @@ final class MailParts {
         var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         return List.of(
                 new OperationsGrpcService(
-                        new Services(accounts, revokedLogins, restoreMail, dialogues, objects),
+                        new Services(
+                                accounts,
+                                revokedLogins,
+                                restoreMail,
+                                node.expiry(owners),
+                                dialogues,
+                                objects),
                         streaming),
                 new AdministrationGrpcService(
                         accounts,

@@ -3,6 +3,7 @@ package io.culver.mailbox;
 import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.DialoguesGrpcService;
 import io.culver.mailbox.grpc.GrantCheck;
@@ -17,11 +18,13 @@ import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.objects.ObjectStorage;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
+import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.spam.SpamLearning;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
@@ -32,6 +35,7 @@ import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
 import io.culver.mailbox.work.Step;
 import io.culver.mailbox.work.Workload;
+import io.culver.model.AccountId;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.routing.Nodes;
 import io.grpc.BindableService;
@@ -56,6 +60,8 @@ public final class MailboxService implements AutoCloseable {
     private final NodeThreads threads = new NodeThreads();
     private final AccountOwners owners;
     private final Optional<ObjectStorage> objects;
+    private final Optional<SpamLearning> learning;
+    private final MailExpiry expiry;
     private final Watches watches;
     private final DialogueFollowers dialogues;
     private final Runnable unfollowPeers;
@@ -108,7 +114,9 @@ public final class MailboxService implements AutoCloseable {
             Tracer tracer) {
         var node = NodeEnvironment.of(config, store, peers, threads, clock, random, meters);
         objects = node.objects();
+        learning = node.spamLearning();
         owners = owners(node, new OwnerMetrics(meters, tracer));
+        expiry = node.expiry(owners);
         var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
         Executor background = workload.inBackground(threads.calls());
         watches = new Watches(owners, background, meters);
@@ -120,11 +128,10 @@ public final class MailboxService implements AutoCloseable {
         accounts = accounts(node, identities, indexCopies);
         var mail = new MailParts(node, accounts, owners, textSearch, indexCopies);
         startSweeping(node, indexCopies, background);
+        startLearning(workload);
         var forNodes = new ArrayList<>(mail.forNodes(watches));
         forNodes.addAll(accounts.forNodes());
-        forNodes.add(
-                new SweepingGrpcService(
-                        owners::sweep, config.sweptPerSecond() > 0, objects.isPresent()));
+        forNodes.add(sweeping(config));
         forNodes.add(new DialoguesGrpcService(dialogues));
         forNodes.add(new IndexesGrpcService(indexCopies, streaming));
         var forOperators = new ArrayList<>(mail.forOperators(dialogues));
@@ -148,18 +155,19 @@ public final class MailboxService implements AutoCloseable {
         var all =
                 new AccountOwners(
                         new OwnerEnvironment(
-                                store.accountLog(),
-                                store.snapshots(),
-                                store.retentions(),
-                                node.deleter(),
-                                node.clock(),
-                                node.random(),
-                                time -> LockSupport.parkNanos(time.toNanos()),
-                                threads.calls(),
-                                metrics,
-                                config.retention(),
-                                LogBounds.STANDARD,
-                                config.standardQuota()),
+                                        store.accountLog(),
+                                        store.snapshots(),
+                                        store.retentions(),
+                                        node.deleter(),
+                                        node.clock(),
+                                        node.random(),
+                                        time -> LockSupport.parkNanos(time.toNanos()),
+                                        threads.calls(),
+                                        metrics,
+                                        config.retention(),
+                                        LogBounds.STANDARD,
+                                        config.standardQuota())
+                                .with(learning.isPresent() ? learning.get() : LogReceiver.NONE),
                         config.accountHeap());
         ResyncAccounts.afterLoss(store, store.accounts().directory(), all, node.random());
         return all;
@@ -191,15 +199,39 @@ public final class MailboxService implements AutoCloseable {
         threads.every(Duration.ofSeconds(1), announcements::tick);
     }
 
+    private void startLearning(Workload workload) {
+        learning.ifPresent(it ->
+                it.start(
+                        owners,
+                        threads.calls(),
+                        workload.inBackground(Runnable::run),
+                        threads::pause));
+    }
+
+    private SweepingGrpcService sweeping(MailboxServiceConfig config) {
+        return new SweepingGrpcService(
+                this::sweep,
+                account -> learning.ifPresent(it -> it.resume(account)),
+                config.sweptPerSecond() > 0,
+                objects.isPresent());
+    }
+
+    /** Deletes what is beyond the retention, and empties Trash and Junk. */
+    private boolean sweep(AccountId account) {
+        boolean isSwept = owners.sweep(account);
+        return expiry.expireIfDue(account) > 0 || isSwept;
+    }
+
     private void startSweeping(NodeEnvironment node, IndexCopies indexCopies, Executor background) {
         int perSecond = node.config().sweptPerSecond();
         if (perSecond > 0) {
             var rounds =
                     new SweepRounds(
                             accounts.store().directory(),
-                            owners,
+                            this::sweep,
                             new AccountRemoval(
                                     node.store().retentions(),
+                                    node.store().expiries(),
                                     accounts.accounts().deletion(),
                                     owners,
                                     indexCopies),
@@ -263,6 +295,7 @@ public final class MailboxService implements AutoCloseable {
     public void close() {
         unfollowPeers.run();
         threads.stopBackgroundWork();
+        learning.ifPresent(SpamLearning::close);
         objects.ifPresent(ObjectStorage::close);
         owners.close();
         accounts.close();

@@ -1,7 +1,9 @@
 package io.culver.mailbox;
 
 import io.culver.accounts.AccountsConfig;
+import io.culver.mailbox.expiry.ExpiryPeriods;
 import io.culver.mailbox.objects.access.ObjectsConfig;
+import io.culver.mailbox.spam.SpamFilter;
 import io.culver.model.DataSize;
 import io.culver.model.QuotaLimits;
 import java.time.Duration;
@@ -17,6 +19,8 @@ import java.util.Optional;
  * @param scannedMessages messages that one search may scan if there is no index; none if zero
  * @param standardQuota of accounts without settings of their own
  * @param objects absent if old mail stays in the store
+ * @param standardExpiry of accounts without settings of their own
+ * @param spamFilter learns what users move; closed with the service
  */
 public record MailboxServiceConfig(
         AccountsConfig accounts,
@@ -25,7 +29,9 @@ public record MailboxServiceConfig(
         int sweptPerSecond,
         int scannedMessages,
         QuotaLimits standardQuota,
-        Optional<ObjectsConfig> objects) {
+        Optional<ObjectsConfig> objects,
+        ExpiryPeriods standardExpiry,
+        Optional<SpamFilter> spamFilter) {
     /** The default retention. */
     public static final Duration RETENTION = Duration.ofDays(14);
 
@@ -52,7 +58,7 @@ public record MailboxServiceConfig(
         }
     }
 
-    /** The settings of a service without a bucket. */
+    /** The settings of a service without a bucket, a spam filter and a standard expiry. */
     public MailboxServiceConfig(
             AccountsConfig accounts,
             DataSize accountHeap,
@@ -67,6 +73,8 @@ public record MailboxServiceConfig(
                 sweptPerSecond,
                 scannedMessages,
                 standardQuota,
+                Optional.empty(),
+                ExpiryPeriods.NEVER,
                 Optional.empty());
     }
 

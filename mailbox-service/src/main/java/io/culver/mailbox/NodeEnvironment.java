@@ -1,13 +1,18 @@
 package io.culver.mailbox;
 
+import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.objects.ObjectStorage;
 import io.culver.mailbox.objects.access.ObjectEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
+import io.culver.mailbox.spam.SpamLearning;
 import io.culver.mailbox.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -19,11 +24,13 @@ import java.util.random.RandomGenerator;
  *
  * @param store also reads what is in the bucket
  * @param objects absent without a bucket
+ * @param damages reports damaged messages
  */
 record NodeEnvironment(
         MailboxServiceConfig config,
         Store store,
         Optional<ObjectStorage> objects,
+        DamagedContents damages,
         Peers peers,
         NodeThreads threads,
         Clock clock,
@@ -57,6 +64,7 @@ record NodeEnvironment(
                 config,
                 objects.map(ObjectStorage::store).orElse(store),
                 objects,
+                new DamagedContents(meters),
                 peers,
                 threads,
                 clock,
@@ -67,6 +75,20 @@ record NodeEnvironment(
     ContentDeleter deleter() {
         ContentDeleter rows = new DeleteContents(store.messages(), store.blobs());
         return objects.map(it -> it.deleting(rows)).orElse(rows);
+    }
+
+    /** Absent without a spam filter. */
+    Optional<SpamLearning> spamLearning() {
+        var contents = new ReadContents(store, threads.calls(), damages);
+        return config.spamFilter()
+                .map(it ->
+                        new SpamLearning(
+                                it, store.positions(), contents, peers, clock, random, meters));
+    }
+
+    MailExpiry expiry(AccountOwners owners) {
+        return new MailExpiry(
+                owners, store.expiries(), config.standardExpiry(), clock, random, meters);
     }
 
     IndexCopies indexCopies() {

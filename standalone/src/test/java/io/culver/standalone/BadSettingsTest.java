@@ -41,6 +41,13 @@ class BadSettingsTest {
                     imap: {literal-plus: yess}        | imap.literal-plus is yess: give true or false
                     mailbox: {retention: 14 days}     | mailbox.retention is 14 days: give a time such as
                     mailbox: {retention: 14}          | mailbox.retention is 14: give a time such as
+                    expiry: {trash: 0d}               | expiry.trash: not a number of days: 0d (give 1d to
+                    spam: {rspamd: "localhost:11334"} | spam.rspamd: give the URL of Rspamd's controller
+                    spam: {rspamd: "http://127.0.0.1", command: x}       | spam.command are both set
+                    spam: {rspamd: "http://127.0.0.1", password-file: x} | spam.password-file: cannot read x
+                    spam: {rspamd: "http://127.0.0.1", password: "ä"}    | spam.password: give one line of printable ASCII
+                    spam: {command: "rspamc learn"}   | spam.command is rspamc learn: give the path of a program
+                    spam: {timeout: 0s}               | spam.timeout is PT0S: give more than 0s
                     quota: {storage: 20GB}            | quota.storage: not a limit: 20GB
                     oidc: {issuer: "http://login.org", audience: a} | oidc.issuer is http://login.org: it must begin with https://
                     oidc: {issuer: "https://login.org"}             | oidc.audience is empty: name the audience of tokens for Culver

@@ -215,6 +215,23 @@ class MoveAccountTest {
         assertEquals(month, Commands.run(0, retention(next)));
     }
 
+    @Test
+    void theExpiryOfTheAccountStays() {
+        List<String> periods = List.of("trash: 30d", "junk: never");
+        assertEquals(
+                periods,
+                Commands.run(
+                        0,
+                        "account",
+                        "expiry",
+                        "--data=" + old,
+                        "ada",
+                        "--trash=30d",
+                        "--junk=never"));
+        move("ada", "--to=" + next);
+        assertEquals(periods, Commands.run(0, "account", "expiry", "--data=" + next, "ada"));
+    }
+
     private static String[] retention(Path data, String... time) {
         return Stream.concat(
                         Stream.of("account", "retention", "--data=" + data, "ada"), Stream.of(time))

@@ -30,6 +30,8 @@ public final class ReplacedPort {
                 store.indexManifests(),
                 store.parcels(),
                 store.retentions(),
+                store.expiries(),
+                store.positions(),
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),

@@ -29,6 +29,8 @@ public final class StoreOverNetwork {
                 disk.store().indexManifests(),
                 disk.store().parcels(),
                 disk.store().retentions(),
+                disk.store().expiries(),
+                disk.store().positions(),
                 disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),

@@ -90,6 +90,7 @@ public final class Decider {
             case Request.StoreFlags it -> messages.store(it);
             case Request.RestoreSeen it -> messages.restoreSeen(it);
             case Request.Expunge it -> messages.expunge(it);
+            case Request.ExpireMessages it -> messages.expire(it);
             case Request.CopyMessages it -> messages.copy(it);
             case Request.MoveMessages it -> messages.move(it);
             case Request.RenewUidValidity _ -> mailboxes.renewUidValidity();

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import io.culver.mailbox.limits.ExpiryLimits;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.SharingLimits;
@@ -11,6 +12,7 @@ import io.culver.model.FlagChange;
 import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.Rights;
 import io.culver.model.SpecialUse;
@@ -20,6 +22,7 @@ import io.culver.model.UidSet;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides requests for messages. Refuses by throwing {@link MailException}. */
@@ -141,10 +144,27 @@ final class MessageDecisions {
             rows.and(it.rows());
             deleted.addAll(it.segment().uids(rows));
         }
-        UidSet uids = deleted.build();
+        return expunged(mailbox.id(), deleted.build());
+    }
+
+    Decision expire(Request.ExpireMessages request) {
+        UidSet.Builder expired = UidSet.builder();
+        state.mailbox(request.mailbox()).stream()
+                .filter(it -> DiscardedMail.kindOf(state, it).equals(Optional.of(request.kind())))
+                .flatMap(it -> it.messages().segments().stream())
+                .flatMap(it ->
+                        IntStream.range(0, it.count())
+                                .filter(row -> it.saved(row).isBefore(request.savedBefore()))
+                                .mapToObj(it::uid))
+                .limit(ExpiryLimits.MESSAGES_AT_ONCE)
+                .forEach(expired::add);
+        return expunged(request.mailbox(), expired.build());
+    }
+
+    private Decision expunged(MailboxId mailbox, UidSet uids) {
         return uids.isEmpty()
                 ? new Decision.Nothing(new Answer.Expunged(new ExpungeResult(state.seq(), uids)))
-                : new Decision.Write(new Change.MessagesExpunged(mailbox.id(), uids));
+                : new Decision.Write(new Change.MessagesExpunged(mailbox, uids));
     }
 
     Decision copy(Request.CopyMessages request) {

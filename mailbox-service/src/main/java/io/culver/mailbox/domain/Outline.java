@@ -52,6 +52,7 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.StoreFlags _,
                     Request.RestoreSeen _,
                     Request.Expunge _,
+                    Request.ExpireMessages _,
                     Request.CopyMessages _,
                     Request.MoveMessages _,
                     Request.RenewUidValidity _,

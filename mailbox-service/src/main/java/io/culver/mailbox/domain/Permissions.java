@@ -221,6 +221,7 @@ public final class Permissions {
             case Request.Subscribe _,
                     Request.Unsubscribe _,
                     Request.RememberIds _,
+                    Request.ExpireMessages _,
                     Request.RenewUidValidity _,
                     Request.ReserveEmailIds _,
                     Request.SetQuota _ ->

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import io.culver.mailbox.limits.ExpiryLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AclIdentifier;
 import io.culver.model.AnnotationName;
@@ -108,6 +109,14 @@ public sealed interface Request {
 
     /** Expunges those of the messages that have \Deleted. Can fail with {@code NO_SUCH_MAILBOX}. */
     record Expunge(MailboxId mailbox, UidSet uids) implements Request {}
+
+    /**
+     * Expunges up to {@link ExpiryLimits#MESSAGES_AT_ONCE} messages that were saved before a time,
+     * whatever flags they have. Does nothing unless the mailbox is still of this {@linkplain
+     * DiscardedMail#kindOf kind}.
+     */
+    record ExpireMessages(MailboxId mailbox, SpecialUse kind, Instant savedBefore)
+            implements Request {}
 
     /**
      * Copies the existing ones of these messages, all or none. Can fail with {@code

@@ -43,6 +43,8 @@ public record RequestDigest(int value) {
             case Request.RestoreSeen it ->
                     text.add("seen").add(it.mailbox()).add(it.uids()).add(it.isSeen() ? "+" : "-");
             case Request.Expunge it -> text.add("expunge").add(it.mailbox()).add(it.uids());
+            case Request.ExpireMessages it ->
+                    text.add("expire").add(it.mailbox()).add(it.savedBefore().getEpochSecond());
             case Request.CopyMessages it ->
                     text.add("copy").add(it.mailbox()).add(it.uids()).add(it.target());
             case Request.MoveMessages it ->

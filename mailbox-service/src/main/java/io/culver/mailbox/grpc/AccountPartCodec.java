@@ -8,8 +8,12 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.move.AccountPart;
+import io.culver.mailbox.store.ExpiryPeriod;
+import io.culver.mailbox.store.ExpirySetting;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.EntryHash;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
@@ -87,6 +91,8 @@ final class AccountPartCodec {
         end.logins().ifPresent(it -> message.setLogins(OctetsCodec.encode(it)));
         end.lastLogin().ifPresent(it -> message.setLastLogin(it.toEpochMilli()));
         end.retention().ifPresent(it -> message.setRetention(encode(it)));
+        end.expiry().trash().ifPresent(it -> message.setTrashDays(it.days()));
+        end.expiry().junk().ifPresent(it -> message.setJunkDays(it.days()));
         return message.build();
     }
 
@@ -147,7 +153,18 @@ final class AccountPartCodec {
                 end.hasLastLogin()
                         ? Optional.of(Instant.ofEpochMilli(end.getLastLogin()))
                         : Optional.empty(),
-                end.hasRetention() ? Optional.of(decode(end.getRetention())) : Optional.empty());
+                end.hasRetention() ? Optional.of(decode(end.getRetention())) : Optional.empty(),
+                new ExpirySetting(
+                        period(end.hasTrashDays(), end.getTrashDays()),
+                        period(end.hasJunkDays(), end.getJunkDays())));
+    }
+
+    private static Optional<ExpiryPeriod> period(boolean isSet, int days) {
+        try {
+            return isSet ? Optional.of(new ExpiryPeriod(days)) : Optional.empty();
+        } catch (IllegalArgumentException wrong) {
+            throw new MailException(MailError.INVALID, String.valueOf(wrong.getMessage()));
+        }
     }
 
     private static MovedRetention encode(RetentionSetting setting) {

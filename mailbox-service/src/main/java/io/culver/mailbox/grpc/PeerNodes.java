@@ -16,6 +16,7 @@ import io.culver.proto.dialogue.RuleStreams;
 import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.AnnounceRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
+import io.culver.proto.mailbox.v1.ResumeReceiversRequest;
 import io.culver.proto.mailbox.v1.SweepRequest;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.routing.Nodes;
@@ -100,6 +101,22 @@ public final class PeerNodes implements Peers {
                     .getSwept();
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
+        }
+    }
+
+    @Override
+    public boolean resumeReceivers(AccountId account) {
+        try {
+            var _ =
+                    SweepingGrpc.newBlockingStub(nodes.of(account))
+                            .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
+                            .resumeReceivers(
+                                    ResumeReceiversRequest.newBuilder()
+                                            .setAccountId(IdCodec.encode(account))
+                                            .build());
+            return true;
+        } catch (StatusRuntimeException _) {
+            return false;
         }
     }
 

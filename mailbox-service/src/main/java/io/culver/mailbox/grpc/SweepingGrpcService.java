@@ -2,6 +2,8 @@ package io.culver.mailbox.grpc;
 
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
+import io.culver.proto.mailbox.v1.ResumeReceiversRequest;
+import io.culver.proto.mailbox.v1.ResumeReceiversResponse;
 import io.culver.proto.mailbox.v1.SweepRequest;
 import io.culver.proto.mailbox.v1.SweepResponse;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
@@ -9,21 +11,28 @@ import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** The gRPC service {@code culver.mailbox.v1.Sweeping}. */
 public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     private final Predicate<AccountId> sweeper;
+    private final Consumer<AccountId> receivers;
     private final boolean hasRounds;
     private final boolean readsBucket;
 
     /**
      * @param sweeper sweeps an account here, and returns whether anything was due
+     * @param receivers begins to send what receivers wait for in an account's log
      */
     public SweepingGrpcService(
-            Predicate<AccountId> sweeper, boolean hasRounds, boolean readsBucket) {
+            Predicate<AccountId> sweeper,
+            Consumer<AccountId> receivers,
+            boolean hasRounds,
+            boolean readsBucket) {
         this.readsBucket = readsBucket;
         this.sweeper = sweeper;
+        this.receivers = receivers;
         this.hasRounds = hasRounds;
     }
 
@@ -31,6 +40,13 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     public void sweep(SweepRequest request, StreamObserver<SweepResponse> response) {
         boolean isSwept = sweeper.test(IdCodec.accountId(request.getAccountId()));
         Unary.answer(response, SweepResponse.newBuilder().setSwept(isSwept).build());
+    }
+
+    @Override
+    public void resumeReceivers(
+            ResumeReceiversRequest request, StreamObserver<ResumeReceiversResponse> response) {
+        receivers.accept(IdCodec.accountId(request.getAccountId()));
+        Unary.answer(response, ResumeReceiversResponse.getDefaultInstance());
     }
 
     @Override

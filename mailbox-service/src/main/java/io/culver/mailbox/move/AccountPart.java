@@ -5,6 +5,7 @@ import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.store.ExpirySetting;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -65,7 +66,8 @@ public sealed interface AccountPart {
             List<StoredCredential> credentials,
             Optional<Octets> logins,
             Optional<Instant> lastLogin,
-            Optional<RetentionSetting> retention)
+            Optional<RetentionSetting> retention,
+            ExpirySetting expiry)
             implements AccountPart {
         public End {
             credentials = List.copyOf(credentials);

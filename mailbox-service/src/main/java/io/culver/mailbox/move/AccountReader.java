@@ -232,6 +232,7 @@ public final class AccountReader {
                 accounts.credentials().list(entry.account()),
                 logins.map(StoredLogins::logins),
                 logins.flatMap(StoredLogins::last),
-                store.retentions().find(entry.account()));
+                store.retentions().find(entry.account()),
+                store.expiries().find(entry.account()).setting());
     }
 }

@@ -14,6 +14,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.ExpirySetting;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -174,6 +175,7 @@ public final class AccountWriter {
         accounts.credentials().deleteAll(id);
         accounts.logins().delete(id);
         store.retentions().delete(id);
+        store.expiries().delete(id);
         accounts.directory().forgetDeletion(id);
     }
 
@@ -250,6 +252,9 @@ public final class AccountWriter {
             var _ = accounts.logins().swap(id, Optional.empty(), logins);
         }
         end.retention().ifPresent(it -> store.retentions().put(id, it));
+        if (!end.expiry().equals(ExpirySetting.NONE)) {
+            store.expiries().put(id, end.expiry());
+        }
         open(end.entry());
     }
 

@@ -11,6 +11,7 @@ public final class Operations {
                     new OperationType(AddToGroup.class),
                     new OperationType(AdoptBuckets.class),
                     new OperationType(ChangeAlias.class),
+                    new OperationType(ChangeExpiry.class),
                     new OperationType(DisableAccount.class),
                     new OperationType(EnableAccount.class),
                     new OperationType(EndSessions.class),

@@ -121,6 +121,22 @@ public final class AccountOwners implements AutoCloseable {
                 .current();
     }
 
+    /**
+     * Passes the retained entries after {@code known} to the visitor, until it stops. Does not load
+     * the account. Fails as {@link AccountOwner#current}.
+     *
+     * @param near used instead of a checkpoint if it is not after {@code known}
+     * @return the entry before the one at which the visitor stopped, or else the last one
+     */
+    public Bookmark follow(
+            AccountId account, ModSeq known, Optional<Bookmark> near, PastVisitor visitor) {
+        Head head = head(account);
+        return damaged.watch(
+                account,
+                head,
+                () -> new PastReader(account, environment, head).follow(known, near, visitor));
+    }
+
     /** The last changes of those of a few accounts whose logs are open, by one read. */
     public Map<AccountId, ModSeq> lastChanges(List<AccountId> accounts) {
         accounts.forEach(_ -> environment.metrics().headRead());

@@ -52,6 +52,7 @@ final class DecidedGroup {
     private RecentChanges history;
     private EntryHash hash;
     private int octets;
+    private boolean isWanted;
 
     private DecidedGroup(AccountId account, LoadedAccount base, OwnerEnvironment environment) {
         this.account = account;
@@ -116,6 +117,7 @@ final class DecidedGroup {
                 || entries.size() == MailboxLimits.COMMIT_ENTRIES) {
             return false;
         }
+        isWanted |= environment.receiver().wants(state, change, pending.origin());
         ModSeq seq = state.seq().next();
         state = state.apply(entry, seq);
         history =
@@ -150,6 +152,11 @@ final class DecidedGroup {
     /** The number of decided requests, counted from the first one. */
     int decided() {
         return answers.size();
+    }
+
+    /** Whether the {@link LogReceiver} must not miss one of the entries. */
+    boolean isWanted() {
+        return isWanted;
     }
 
     /** Whether no request needs an entry. */

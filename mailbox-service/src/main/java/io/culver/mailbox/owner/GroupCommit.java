@@ -145,10 +145,7 @@ final class GroupCommit {
                         after.flatMap(it -> it.encode(account)));
         environment.metrics().grouped(commit.entries().size());
         AppendOutcome outcome =
-                environment
-                        .metrics()
-                        .timeCommit(
-                                requests, () -> committer.append(decided.base().head(), commit));
+                environment.metrics().timeCommit(requests, () -> send(decided, commit));
         return switch (outcome) {
             case AppendOutcome.Appended _ -> {
                 after.ifPresentOrElse(
@@ -164,6 +161,22 @@ final class GroupCommit {
                 yield true;
             }
         };
+    }
+
+    private AppendOutcome send(DecidedGroup decided, Commit commit) {
+        LoadedAccount base = decided.base();
+        if (!decided.isWanted()) {
+            return committer.append(base.head(), commit);
+        }
+        environment.receiver().beforeCommit(account, base.seq());
+        try {
+            return committer.append(base.head(), commit);
+        } finally {
+            environment
+                    .receiver()
+                    .afterCommit(
+                            account, new Bookmark(base.state(), base.head().predecessor(account)));
+        }
     }
 
     private static void failUnknown(List<PendingRequest> group) {

@@ -35,7 +35,8 @@ public record OwnerEnvironment(
         Duration standardRetention,
         LogBounds bounds,
         QuotaLimits standardQuota,
-        LargestAccount largest) {
+        LargestAccount largest,
+        LogReceiver receiver) {
     /** With accounts as large as the heap of this process allows. */
     public OwnerEnvironment(
             AccountLog log,
@@ -63,7 +64,27 @@ public record OwnerEnvironment(
                 standardRetention,
                 bounds,
                 standardQuota,
-                new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics));
+                new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
+                LogReceiver.NONE);
+    }
+
+    /** The same, with a receiver of the logs. */
+    public OwnerEnvironment with(LogReceiver other) {
+        return new OwnerEnvironment(
+                log,
+                snapshots,
+                retentions,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                standardQuota,
+                largest,
+                other);
     }
 
     UUID newId() {

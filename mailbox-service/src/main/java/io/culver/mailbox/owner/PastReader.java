@@ -18,6 +18,7 @@ import io.culver.model.Octets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Replays the past of an account: from a retained checkpoint, over the archives, to the end of the
@@ -96,7 +97,40 @@ final class PastReader {
         Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : oldest(now);
         CheckpointReader.Read from =
                 base.map(checkpoints::read).orElse(CheckpointReader.Read.NOTHING);
-        Replay replay = new Replay(from, now.retained().swept(), since, visitor);
+        return run(now, new Replay(from, now.retained().swept(), since, visitor)).state;
+    }
+
+    /** See {@link AccountOwners#follow}. */
+    Bookmark follow(ModSeq known, Optional<Bookmark> near, PastVisitor visitor) {
+        if (!head.seq().isAfter(known)) {
+            return near.filter(it -> it.seq().equals(head.seq()))
+                    .orElseGet(() -> new Bookmark(head.seq()));
+        }
+        InstalledCheckpoint now = installed();
+        CheckpointReader.Read from =
+                near.filter(it -> !it.seq().isAfter(known) && !first(now).isAfter(it.seq().next()))
+                        .flatMap(Bookmark::start)
+                        .or(() -> base(now, known).map(checkpoints::read))
+                        .orElse(CheckpointReader.Read.NOTHING);
+        PastVisitor unknown =
+                (before, seq, entry) -> !seq.isAfter(known) || visitor.visit(before, seq, entry);
+        Replay replay =
+                run(now, new Replay(from, now.retained().swept(), Optional.empty(), unknown));
+        return new Bookmark(replay.state, replay.hash);
+    }
+
+    /** The newest checkpoint that is not after this entry, or else the {@link #oldest}. */
+    private Optional<Checkpoint> base(InstalledCheckpoint now, ModSeq known) {
+        return Stream.concat(
+                        now.checkpoint().stream(),
+                        now.retained().bases().reversed().stream()
+                                .map(it -> new Checkpoint(it.seq(), it.root())))
+                .filter(it -> !it.seq().isAfter(known))
+                .findFirst()
+                .or(() -> oldest(now));
+    }
+
+    private Replay run(InstalledCheckpoint now, Replay replay) {
         for (RetainedPast.Archive it : now.retained().archives()) {
             if (it.last().isAfter(replay.state.seq()) && !replay.isOver) {
                 replay.apply(it, entries(it));
@@ -115,7 +149,7 @@ final class PastReader {
         if (isAtEnd && !head.predecessor(account).equals(replay.hash)) {
             throw LogReader.broken("The archives and the log do not lead to the head");
         }
-        return replay.state;
+        return replay;
     }
 
     /**

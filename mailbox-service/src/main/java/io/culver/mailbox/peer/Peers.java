@@ -53,6 +53,14 @@ public interface Peers {
      */
     boolean sweep(AccountId account);
 
+    /**
+     * Has the account's node send what receivers wait for in its log. Returns false if that node
+     * cannot be reached.
+     */
+    default boolean resumeReceivers(AccountId account) {
+        return false;
+    }
+
     /** A ready node that is not known to read old mail from a bucket. May call other nodes. */
     default Optional<String> withoutBucket() {
         return Optional.empty();

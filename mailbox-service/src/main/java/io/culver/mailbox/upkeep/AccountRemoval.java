@@ -4,6 +4,7 @@ import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
 import java.util.Optional;
@@ -18,16 +19,19 @@ public final class AccountRemoval {
     private static final Logger log = LoggerFactory.getLogger(AccountRemoval.class);
 
     private final RetentionSettings retentions;
+    private final ExpiryRows expiries;
     private final AccountDeletion accounts;
     private final AccountOwners owners;
     private final IndexCopies copies;
 
     public AccountRemoval(
             RetentionSettings retentions,
+            ExpiryRows expiries,
             AccountDeletion accounts,
             AccountOwners owners,
             IndexCopies copies) {
         this.retentions = retentions;
+        this.expiries = expiries;
         this.accounts = accounts;
         this.owners = owners;
         this.copies = copies;
@@ -50,6 +54,7 @@ public final class AccountRemoval {
         if (copies.find(account).version().isEmpty()) {
             owners.remove(account, pause);
             retentions.delete(account);
+            expiries.delete(account);
             accounts.forget(account);
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
         }

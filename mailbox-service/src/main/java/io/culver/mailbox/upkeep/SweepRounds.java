@@ -5,7 +5,6 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.RetentionLimits;
-import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
@@ -23,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,7 +38,7 @@ public final class SweepRounds {
     private static final Logger log = LoggerFactory.getLogger(SweepRounds.class);
 
     private final AccountDirectory directory;
-    private final AccountOwners owners;
+    private final Predicate<AccountId> sweeper;
     private final AccountRemoval removals;
     private final Peers peers;
     private final Clock clock;
@@ -63,12 +63,13 @@ public final class SweepRounds {
     /**
      * Creates the task without starting it.
      *
+     * @param sweeper sweeps an account of this node, and returns whether anything was due
      * @param pause throws {@link CancellationException} when the node stops
      * @param interval between two accounts
      */
     public SweepRounds(
             AccountDirectory directory,
-            AccountOwners owners,
+            Predicate<AccountId> sweeper,
             AccountRemoval removals,
             Peers peers,
             Clock clock,
@@ -76,7 +77,7 @@ public final class SweepRounds {
             Duration interval,
             MeterRegistry meters) {
         this.directory = directory;
-        this.owners = owners;
+        this.sweeper = sweeper;
         this.removals = removals;
         this.peers = peers;
         this.clock = clock;
@@ -241,7 +242,7 @@ public final class SweepRounds {
     private boolean sweep(AccountId account) {
         checked.increment();
         try {
-            return peers.belongsElsewhere(account) ? peers.sweep(account) : owners.sweep(account);
+            return peers.belongsElsewhere(account) ? peers.sweep(account) : sweeper.test(account);
         } catch (RuntimeException failure) {
             failures.increment();
             log.atWarn()

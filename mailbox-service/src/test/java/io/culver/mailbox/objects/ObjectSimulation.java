@@ -356,6 +356,8 @@ final class ObjectSimulation {
                             it.indexManifests(),
                             remote(ParcelRows.class, it.parcels()),
                             it.retentions(),
+                            it.expiries(),
+                            it.positions(),
                             it.accounts(),
                             it.backup(),
                             it.lostChanges(),

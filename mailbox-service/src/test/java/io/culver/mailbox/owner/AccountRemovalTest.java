@@ -124,7 +124,7 @@ class AccountRemovalTest {
         var rounds =
                 new SweepRounds(
                         rig.store().accounts().directory(),
-                        node,
+                        node::sweep,
                         rig.removals(node),
                         Peers.NONE,
                         clock,

@@ -142,14 +142,15 @@ final class OwnerRig {
                 retention,
                 bounds,
                 QuotaLimits.NONE,
-                new LargestAccount(processHeap, metrics));
+                new LargestAccount(processHeap, metrics),
+                LogReceiver.NONE);
     }
 
     AccountRemoval removals(AccountOwners node) {
         var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
         var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
-        return new AccountRemoval(store.retentions(), deletion, node, copies);
+        return new AccountRemoval(store.retentions(), store.expiries(), deletion, node, copies);
     }
 
     AccountLogLifecycle mail(AccountOwners node) {

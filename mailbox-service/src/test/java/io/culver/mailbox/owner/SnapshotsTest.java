@@ -192,6 +192,8 @@ class SnapshotsTest {
                         it.indexManifests(),
                         it.parcels(),
                         it.retentions(),
+                        it.expiries(),
+                        it.positions(),
                         it.accounts(),
                         it.backup(),
                         it.lostChanges(),

@@ -127,7 +127,7 @@ class SweepRoundsTest {
                 };
         new SweepRounds(
                         rig.store().accounts().directory(),
-                        node,
+                        node::sweep,
                         rig.removals(node),
                         peers,
                         clock,

@@ -124,6 +124,22 @@ public abstract class StoreContracts {
     }
 
     @Nested
+    class Positions extends LogPositionsContract {
+        @Override
+        protected LogPositions positions() {
+            return store().positions();
+        }
+    }
+
+    @Nested
+    class Discarding extends DiscardedMailContract {
+        @Override
+        protected Store store() {
+            return StoreContracts.this.store();
+        }
+    }
+
+    @Nested
     class Replacing extends ReplaceContract {
         @Override
         protected Store store() {

@@ -36,6 +36,7 @@ class CqlRulesTest {
                     "login_history",
                     "index_manifest",
                     "parcel",
+                    "log_position",
                     "shared_with",
                     "home",
                     "schema_version");
@@ -112,9 +113,11 @@ class CqlRulesTest {
                         "shared_with",
                         "home",
                         "retention",
+                        "expiry",
+                        "log_position",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(18, tables().size());
+        assertEquals(20, tables().size());
     }
 
     @Test

@@ -18,7 +18,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Directory   | frontend-imap        | LogIn Authenticate BeginScram Renew
             culver.mailbox.v1.Directory   | search               | AccountIds
             culver.mailbox.v1.Directory   | lmtp                 | FindRecipient
-            culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep
+            culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep ResumeReceivers
             culver.mailbox.v1.Weights     | frontend-imap lmtp mailbox search | Follow
             culver.mailbox.v1.Weights     | mailbox              | ListMoving Preload
             culver.mailbox.v1.Admission   | frontend-imap        | BeginAttempt EndAttempt

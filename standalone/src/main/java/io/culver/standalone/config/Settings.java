@@ -88,6 +88,8 @@ public final class Settings implements AutoCloseable {
                         MailboxSettings.class,
                         AccountSettings.class,
                         QuotaSettings.class,
+                        SpamSettings.class,
+                        ExpirySettings.class,
                         SearchSettings.class,
                         ServicesSettings.class,
                         OidcSettings.class,
@@ -144,6 +146,14 @@ public final class Settings implements AutoCloseable {
 
     public QuotaSettings quota() {
         return bound(QuotaSettings.class);
+    }
+
+    public SpamSettings spam() {
+        return bound(SpamSettings.class);
+    }
+
+    public ExpirySettings expiry() {
+        return bound(ExpirySettings.class);
     }
 
     public SearchSettings search() {

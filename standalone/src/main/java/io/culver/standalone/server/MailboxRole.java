@@ -128,7 +128,9 @@ final class MailboxRole {
                     mailbox.sweptAccountsPerSecond(),
                     mailbox.scannedMessages(),
                     quota,
-                    objects);
+                    objects,
+                    settings.expiry().periods(),
+                    SpamFilters.open(settings.spam()));
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
         }

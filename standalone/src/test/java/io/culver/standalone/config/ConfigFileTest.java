@@ -42,6 +42,8 @@ class ConfigFileTest {
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
               mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, retention: 12h, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
+              spam: {rspamd: r, password: p, password-file: f, command: c, timeout: 9s}
+              expiry: {trash: 30d, junk: 14d}
               quota: {storage: 10G, messages: 5000, mailboxes: 100}
               search: {address: b, port: 4, name: n, target: "t:4", attachments: off, indexing: lazy, open-indexes: 50, copies: never, copy-messages: 9, copy-delay: 3s, copy-mebibytes-per-second: 10}
               oidc: {issuer: i, authority: a, audience: b, scope: c, acr: d, amr: e, user-claim: f, groups-claim: i, add-accounts: true, end-sessions: true, introspection: always, client-id: g, client-secret-file: h}
@@ -163,6 +165,16 @@ class ConfigFileTest {
                     new LmtpSettings(false, "127.0.0.1", 1024, "", "", "", false, ""),
                     settings.lmtp());
             assertEquals(new SieveSettings(false, 4190), settings.sieve());
+        }
+    }
+
+    @Test
+    void keysOfSpamAndExpiryReachTheirPlaces() throws IOException {
+        try (Settings settings =
+                Settings.of(
+                        ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL)))) {
+            assertEquals(new SpamSettings("r", "p", "f", "c", seconds(9)), settings.spam());
+            assertEquals(new ExpirySettings("30d", "14d"), settings.expiry());
         }
     }
 

@@ -46,7 +46,9 @@ final class SchemaMigrator {
                     "V010__small_message.cql",
                     "V011__retention.cql",
                     "V012__sort_keys.cql",
-                    "V013__parcel.cql");
+                    "V013__parcel.cql",
+                    "V015__log_position.cql",
+                    "V016__expiry.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

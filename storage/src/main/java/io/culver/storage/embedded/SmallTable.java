@@ -36,7 +36,13 @@ public enum SmallTable {
     /** See {@code EmbeddedMessageStore}. */
     OVERVIEW(15),
     /** See {@code EmbeddedParcelRows}. */
-    PARCEL(16);
+    PARCEL(16),
+
+    /** Its keys begin with the receiver. See {@code EmbeddedLogPositions}. */
+    LOG_POSITION(18),
+
+    /** See {@code EmbeddedExpiryRows}. */
+    EXPIRY(19);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

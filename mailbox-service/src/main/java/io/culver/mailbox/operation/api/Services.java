@@ -2,6 +2,7 @@ package io.culver.mailbox.operation.api;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.session.RevokedLogins;
+import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.watch.DialogueFollowers;
@@ -14,6 +15,7 @@ public record Services(
         Accounts accounts,
         RevokedLogins logins,
         RestoreMail restoreMail,
+        MailExpiry expiry,
         DialogueFollowers dialogues,
         Optional<ObjectCommands> objects) {
     /** Fails with {@code CANNOT} if the node has no bucket. */

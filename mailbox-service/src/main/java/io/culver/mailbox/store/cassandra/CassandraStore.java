@@ -56,6 +56,8 @@ public final class CassandraStore {
                 new IndexManifestTable(client),
                 new ParcelTable(client),
                 new RetentionTable(client),
+                new ExpiryTable(client),
+                new LogPositionTable(client),
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,

@@ -34,6 +34,8 @@ public final class EmbeddedStore {
                 new EmbeddedIndexManifests(database),
                 new EmbeddedParcelRows(database, needsBucket),
                 new EmbeddedRetentionSettings(database),
+                new EmbeddedExpiryRows(database),
+                new EmbeddedLogPositions(database),
                 EmbeddedAccountStore.in(database),
                 new EmbeddedBackup(database, needsBucket),
                 recovery,

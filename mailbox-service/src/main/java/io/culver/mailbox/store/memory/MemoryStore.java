@@ -19,6 +19,8 @@ public final class MemoryStore {
                 new MemoryIndexManifests(),
                 new MemoryParcelRows(),
                 new MemoryRetentionSettings(),
+                new MemoryExpiryRows(),
+                new MemoryLogPositions(),
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,

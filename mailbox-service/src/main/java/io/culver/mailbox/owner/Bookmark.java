@@ -1,0 +1,38 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.model.EntryHash;
+import io.culver.model.ModSeq;
+import java.lang.ref.SoftReference;
+import java.util.Optional;
+
+/**
+ * An account's state at an entry of its log. Reading on from it needs no checkpoint, unless the
+ * heap was short and the state has been dropped.
+ */
+public final class Bookmark {
+    private final ModSeq seq;
+    private final SoftReference<CheckpointReader.Read> start;
+
+    Bookmark(AccountState state, EntryHash hash) {
+        seq = state.seq();
+        start =
+                new SoftReference<>(
+                        new CheckpointReader.Read(
+                                state, Optional.of(hash), InstalledCheckpoint.NOTHING));
+    }
+
+    /** Without a state. */
+    Bookmark(ModSeq seq) {
+        this.seq = seq;
+        start = new SoftReference<>(null);
+    }
+
+    public ModSeq seq() {
+        return seq;
+    }
+
+    Optional<CheckpointReader.Read> start() {
+        return Optional.ofNullable(start.get());
+    }
+}

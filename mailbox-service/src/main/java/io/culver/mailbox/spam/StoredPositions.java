@@ -1,0 +1,132 @@
+package io.culver.mailbox.spam;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.SpamLimits;
+import io.culver.mailbox.store.LogPosition;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.LogPositions.Receiver;
+import io.culver.mailbox.store.LogPositions.Stored;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.random.RandomGenerator;
+
+/**
+ * The spam filter's positions in the logs of accounts. Thread-safe.
+ *
+ * <p>Invariant: if a lesson has not been sent, or a commit with one can still be appended, the
+ * account has a row whose position is before it.
+ */
+final class StoredPositions {
+    private static final Receiver FILTER = Receiver.SPAM_FILTER;
+
+    private final LogPositions rows;
+    private final RandomGenerator random;
+
+    StoredPositions(LogPositions rows, RandomGenerator random) {
+        this.rows = rows;
+        this.random = random;
+    }
+
+    Optional<Stored> find(AccountId account) {
+        return rows.find(FILTER, account);
+    }
+
+    void forEach(DirectorySlice slice, Consumer<AccountId> visitor) {
+        rows.forEach(FILTER, slice, visitor);
+    }
+
+    /** Records that a lesson may follow {@code base}. Fails with {@code UNAVAILABLE}. */
+    void expect(AccountId account, ModSeq base) {
+        LogPosition before = LogPosition.after(base);
+        try {
+            change(
+                    account,
+                    row ->
+                            Optional.of(
+                                    row.map(it ->
+                                                    new Stored(
+                                                            newId(),
+                                                            it.turn(),
+                                                            it.position().min(before),
+                                                            it.lastBase().isAfter(base)
+                                                                    ? it.lastBase()
+                                                                    : base))
+                                            .orElseGet(() ->
+                                                    new Stored(newId(), newId(), before, base))));
+        } catch (MailException failure) {
+            // Whatever became of the row, the commit is not made.
+            throw failure.error() == MailError.OUTCOME_UNKNOWN ? unavailable() : failure;
+        }
+    }
+
+    /**
+     * Records the end of a turn. If another node has had a turn meanwhile, the lessons of both may
+     * have arrived in any order. Then the earlier position holds, and all after it is sent again.
+     *
+     * @param begun the row as it was read before the log
+     * @param isAtEnd whether {@code reached} was the end of the log
+     * @return whether another node has had a turn
+     */
+    boolean advance(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
+        var wasShared = new AtomicBoolean();
+        change(
+                account,
+                row -> {
+                    wasShared.set(row.filter(it -> it.turn().equals(begun.turn())).isEmpty());
+                    Stored now =
+                            row.orElseGet(() -> new Stored(newId(), newId(), reached, ModSeq.ZERO));
+                    if (!wasShared.get()
+                            && isAtEnd
+                            && expectsNothing(now, begun, reached.known())) {
+                        return Optional.empty();
+                    }
+                    LogPosition next = wasShared.get() ? now.position().min(reached) : reached;
+                    return Optional.of(new Stored(newId(), newId(), next, now.lastBase()));
+                });
+        return wasShared.get();
+    }
+
+    /**
+     * A commit can be appended only to its base. A base that was beyond the head before that was
+     * read is of a log that has been restored from a backup since.
+     */
+    private static boolean expectsNothing(Stored now, Stored begun, ModSeq head) {
+        return head.isAfter(now.lastBase()) || (now.equals(begun) && now.lastBase().isAfter(head));
+    }
+
+    /** Deletes the row of a deleted account. */
+    void forget(AccountId account, Stored row) {
+        var _ = rows.delete(FILTER, account, row.version());
+    }
+
+    /** Replaces the row by the function's result, or deletes it if that is absent. */
+    private void change(AccountId account, UnaryOperator<Optional<Stored>> function) {
+        for (int attempt = 0; attempt < SpamLimits.LOST_RACES; attempt++) {
+            Optional<Stored> row = find(account);
+            Optional<UUID> version = row.map(Stored::version);
+            Optional<Stored> next = function.apply(row);
+            if (next.isPresent()
+                    ? rows.swap(FILTER, account, version, next.get())
+                    : rows.delete(FILTER, account, version.orElseThrow())) {
+                return;
+            }
+        }
+        throw unavailable();
+    }
+
+    private static MailException unavailable() {
+        return new MailException(
+                MailError.UNAVAILABLE, "The spam filter's position was not stored");
+    }
+
+    private UUID newId() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+}

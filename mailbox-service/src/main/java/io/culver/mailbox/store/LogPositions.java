@@ -1,0 +1,57 @@
+package io.culver.mailbox.store;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The positions of receivers in the logs of accounts. An account has a row only while its log may
+ * have entries that the receiver waits for, so the rows also list these accounts. Changes of one
+ * row are linearizable; after a failure they may have been made.
+ */
+public interface LogPositions {
+    /** What follows the logs. The numbers are stored. */
+    enum Receiver {
+        SPAM_FILTER(1);
+
+        private final byte number;
+
+        Receiver(int number) {
+            this.number = (byte) number;
+        }
+
+        public byte number() {
+            return number;
+        }
+    }
+
+    /**
+     * One row.
+     *
+     * @param version new with each change
+     * @param turn new whenever a node has sent something to the receiver
+     * @param lastBase the latest head to which a commit for the receiver was about to be appended
+     */
+    record Stored(UUID version, UUID turn, LogPosition position, ModSeq lastBase) {}
+
+    /** The row after the last acknowledged change, or a later one. */
+    Optional<Stored> find(Receiver receiver, AccountId account);
+
+    /** Stores the row if the present one has the expected version, or if neither exists. */
+    boolean swap(Receiver receiver, AccountId account, Optional<UUID> expected, Stored next);
+
+    /** Deletes the row if it has the expected version. */
+    boolean delete(Receiver receiver, AccountId account, UUID expected);
+
+    /** Visits the accounts with a row whose {@link #sliceOf slice} is this one. */
+    void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor);
+
+    /** The slice of an account's rows. It is stored, and may differ from that in the directory. */
+    static DirectorySlice sliceOf(AccountId account) {
+        return new DirectorySlice(
+                Math.floorMod(account.value().getLeastSignificantBits(), DirectorySlice.COUNT));
+    }
+}

@@ -1,0 +1,108 @@
+package io.culver.mailbox.store.cassandra;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.store.LogPosition;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.storage.cassandra.Columns;
+import io.culver.storage.cassandra.CqlClient;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * Table {@code log_position}: one partition per receiver and slice. Written conditionally only.
+ * Reads are at LOCAL_QUORUM, as the next conditional write checks them.
+ */
+final class LogPositionTable implements LogPositions {
+    private static final String SWAP =
+            """
+            UPDATE log_position SET version = :next, turn = :turn, known_seq = :known, part = :part, last_base = :base
+            WHERE receiver = :receiver AND slice = :slice AND account_id = :account IF version = :expected
+            """;
+    private static final String DELETE =
+            """
+            DELETE FROM log_position
+            WHERE receiver = :receiver AND slice = :slice AND account_id = :account IF version = :expected
+            """;
+    private static final String SELECT =
+            """
+            SELECT version, turn, known_seq, part, last_base FROM log_position
+            WHERE receiver = :receiver AND slice = :slice AND account_id = :account
+            """;
+    private static final String LIST =
+            """
+            SELECT account_id FROM log_position WHERE receiver = :receiver AND slice = :slice
+            """;
+
+    private final CqlClient client;
+    private final PreparedStatement swap;
+    private final PreparedStatement delete;
+    private final PreparedStatement select;
+    private final PreparedStatement list;
+
+    LogPositionTable(CqlClient client) {
+        this.client = client;
+        swap = client.prepare(SWAP);
+        delete = client.prepare(DELETE);
+        select = client.prepare(SELECT);
+        list = client.prepare(LIST);
+    }
+
+    @Override
+    public Optional<Stored> find(Receiver receiver, AccountId account) {
+        return client.row(of(select, receiver, account).setIdempotent(true))
+                .map(row ->
+                        new Stored(
+                                Columns.uuid(row, "version"),
+                                Columns.uuid(row, "turn"),
+                                new LogPosition(
+                                        new ModSeq(row.getLong("known_seq")), row.getLong("part")),
+                                new ModSeq(row.getLong("last_base"))));
+    }
+
+    /** If there is no row, the condition that the version is null holds. */
+    @Override
+    public boolean swap(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        return client.conditionally(
+                        of(swap, receiver, account)
+                                .setUuid("next", next.version())
+                                .setUuid("turn", next.turn())
+                                .setLong("known", next.position().known().value())
+                                .setLong("part", next.position().part())
+                                .setLong("base", next.lastBase().value())
+                                .setUuid("expected", expected.orElse(null)))
+                .isApplied();
+    }
+
+    @Override
+    public boolean delete(Receiver receiver, AccountId account, UUID expected) {
+        return client.conditionally(of(delete, receiver, account).setUuid("expected", expected))
+                .isApplied();
+    }
+
+    @Override
+    public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
+        client.scan(
+                of(list, receiver, slice),
+                row -> visitor.accept(new AccountId(Columns.uuid(row, "account_id"))));
+    }
+
+    private static BoundStatement of(
+            PreparedStatement statement, Receiver receiver, AccountId account) {
+        return of(statement, receiver, LogPositions.sliceOf(account))
+                .setUuid("account", account.value());
+    }
+
+    private static BoundStatement of(
+            PreparedStatement statement, Receiver receiver, DirectorySlice slice) {
+        return statement
+                .bind()
+                .setInt("receiver", receiver.number())
+                .setInt("slice", slice.index());
+    }
+}

@@ -1,0 +1,115 @@
+package io.culver.mailbox.store.embedded;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.store.LogPosition;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.storage.embedded.Batch;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.LockStripes;
+import io.culver.storage.embedded.RowKeys;
+import io.culver.storage.embedded.SmallTable;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * The positions of receivers in RocksDB, with the key {@code receiver slice account} and the value
+ * {@code version turn known part lastBase}.
+ */
+final class EmbeddedLogPositions implements LogPositions {
+    private static final int UUID_BYTES = 16;
+    private static final int PREFIX_BYTES = 1 + Short.BYTES;
+
+    /** Accounts that one scan returns. */
+    private static final int PAGE = 256;
+
+    private final Database database;
+    private final LockStripes locks = new LockStripes();
+
+    EmbeddedLogPositions(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public Optional<Stored> find(Receiver receiver, AccountId account) {
+        return database.get(ColumnFamily.DEFAULT, key(receiver, account))
+                .map(ByteBuffer::wrap)
+                .map(row ->
+                        new Stored(
+                                RowKeys.uuid(row),
+                                RowKeys.uuid(row),
+                                new LogPosition(new ModSeq(row.getLong()), row.getLong()),
+                                new ModSeq(row.getLong())));
+    }
+
+    @Override
+    public boolean swap(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        ByteBuffer row = ByteBuffer.allocate(2 * UUID_BYTES + 3 * Long.BYTES);
+        RowKeys.put(RowKeys.put(row, next.version()), next.turn())
+                .putLong(next.position().known().value())
+                .putLong(next.position().part())
+                .putLong(next.lastBase().value());
+        return writeIf(
+                receiver,
+                account,
+                expected,
+                batch -> batch.put(ColumnFamily.DEFAULT, key(receiver, account), row.array()));
+    }
+
+    @Override
+    public boolean delete(Receiver receiver, AccountId account, UUID expected) {
+        return writeIf(
+                receiver,
+                account,
+                Optional.of(expected),
+                batch -> batch.delete(ColumnFamily.DEFAULT, key(receiver, account)));
+    }
+
+    private boolean writeIf(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Batch.Content change) {
+        return locks.locked(
+                account,
+                () -> {
+                    if (!expected.equals(find(receiver, account).map(Stored::version))) {
+                        return false;
+                    }
+                    database.write(change);
+                    return true;
+                });
+    }
+
+    @Override
+    public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
+        byte[] from = key(receiver, slice.index(), new UUID(0, 0));
+        byte[] end = key(receiver, slice.index() + 1, new UUID(0, 0));
+        while (true) {
+            List<byte[]> keys =
+                    database.scan(ColumnFamily.DEFAULT, from, end, PAGE, (key, _) -> key);
+            for (byte[] key : keys) {
+                ByteBuffer id = ByteBuffer.wrap(key).position(key.length - UUID_BYTES);
+                visitor.accept(new AccountId(RowKeys.uuid(id)));
+            }
+            if (keys.size() < PAGE) {
+                return;
+            }
+            from = Arrays.copyOf(keys.getLast(), keys.getLast().length + 1);
+        }
+    }
+
+    private static byte[] key(Receiver receiver, AccountId account) {
+        return key(receiver, LogPositions.sliceOf(account).index(), account.value());
+    }
+
+    private static byte[] key(Receiver receiver, int slice, UUID account) {
+        ByteBuffer key = ByteBuffer.allocate(PREFIX_BYTES + UUID_BYTES);
+        key.put(receiver.number()).putShort((short) slice);
+        return SmallTable.LOG_POSITION.key(RowKeys.put(key, account).array());
+    }
+}

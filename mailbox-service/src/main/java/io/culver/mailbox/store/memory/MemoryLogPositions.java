@@ -1,0 +1,50 @@
+package io.culver.mailbox.store.memory;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.model.AccountId;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** The positions of receivers, in memory. */
+final class MemoryLogPositions implements LogPositions {
+    private record Key(Receiver receiver, AccountId account) {}
+
+    private final Map<Key, Stored> rows = new ConcurrentHashMap<>();
+
+    @Override
+    public Optional<Stored> find(Receiver receiver, AccountId account) {
+        return Optional.ofNullable(rows.get(new Key(receiver, account)));
+    }
+
+    @Override
+    public boolean swap(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        var key = new Key(receiver, account);
+        return expected.isEmpty()
+                ? rows.putIfAbsent(key, next) == null
+                : having(key, expected.get()).map(it -> rows.replace(key, it, next)).orElse(false);
+    }
+
+    @Override
+    public boolean delete(Receiver receiver, AccountId account, UUID expected) {
+        var key = new Key(receiver, account);
+        return having(key, expected).map(it -> rows.remove(key, it)).orElse(false);
+    }
+
+    private Optional<Stored> having(Key key, UUID version) {
+        return Optional.ofNullable(rows.get(key)).filter(it -> it.version().equals(version));
+    }
+
+    @Override
+    public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
+        rows.keySet().stream()
+                .filter(it ->
+                        it.receiver == receiver && LogPositions.sliceOf(it.account).equals(slice))
+                .map(Key::account)
+                .forEach(visitor);
+    }
+}

@@ -1,0 +1,68 @@
+package io.culver.mailbox.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.store.LogPositions.Receiver;
+import io.culver.mailbox.store.LogPositions.Stored;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** The contract of {@link LogPositions}. */
+public abstract class LogPositionsContract {
+    private static final Receiver FILTER = Receiver.SPAM_FILTER;
+
+    private final AccountId account = new AccountId(UUID.randomUUID());
+
+    protected abstract LogPositions positions();
+
+    private static Stored row(long known) {
+        return new Stored(
+                UUID.randomUUID(),
+                UUID.randomUUID(),
+                new LogPosition(new ModSeq(known), 7),
+                new ModSeq(known + 2));
+    }
+
+    @Test
+    void changesOnlyTheExpectedVersion() {
+        Stored first = row(1);
+        Stored second = row(2);
+        assertFalse(positions().swap(FILTER, account, Optional.of(first.version()), second));
+        assertTrue(positions().swap(FILTER, account, Optional.empty(), first));
+        assertFalse(positions().swap(FILTER, account, Optional.empty(), second));
+        assertEquals(Optional.of(first), positions().find(FILTER, account));
+        assertTrue(positions().swap(FILTER, account, Optional.of(first.version()), second));
+        assertFalse(positions().delete(FILTER, account, first.version()));
+        assertEquals(Optional.of(second), positions().find(FILTER, account));
+        assertTrue(positions().delete(FILTER, account, second.version()));
+        assertEquals(Optional.empty(), positions().find(FILTER, account));
+    }
+
+    /** More than the embedded store reads at once, in the last slice; and one in its neighbour. */
+    @Test
+    void listsTheAccountsOfASlice() {
+        var last = new DirectorySlice(DirectorySlice.COUNT - 1);
+        Stored row = row(1);
+        List<AccountId> all = new ArrayList<>();
+        for (int i = 0; i <= 260; i++) {
+            long high = UUID.randomUUID().getMostSignificantBits();
+            all.add(new AccountId(new UUID(high, i == 0 ? -2 : -1)));
+            assertTrue(positions().swap(FILTER, all.getLast(), Optional.empty(), row));
+        }
+        List<AccountId> listed = new ArrayList<>();
+        positions().forEach(FILTER, last, listed::add);
+        listed.retainAll(all);
+        assertEquals(260, listed.size());
+        assertEquals(Set.copyOf(all.subList(1, all.size())), Set.copyOf(listed));
+        all.forEach(it -> positions().delete(FILTER, it, row.version()));
+    }
+}
