@@ -86,8 +86,8 @@ class TrashAndJunkTest {
         Path mbox =
                 Files.writeString(
                         files.resolve("takeout.mbox"),
-                        "From 1@xxx Mon Jan 02 10:00:00 +0000 2023\nX-Gmail-Labels: Inbox,Spam,Work\nSubject: imported\n\nText\n");
-        var log = new LoggedLines("text");
+                        "From 1@xxx Mon Jan 02 10:00:00 +0000 2023\nX-Gmail-Labels: Inbox,Junk,Work\nSubject: imported\n\nText\n");
+        var log = new LoggedLines("TEXT");
         try (var rspamd = new FakeRspamd().start();
                 CulverServer server =
                         Commands.serve(

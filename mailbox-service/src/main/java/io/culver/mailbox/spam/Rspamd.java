@@ -34,6 +34,12 @@ public final class Rspamd implements SpamFilter {
         String read() throws IOException;
     }
 
+    /** Rspamd's 204 has a body, against RFC 9110 §15.3.5. The JDK's client then fails with this. */
+    private static final String NO_CONTENT_WITH_BODY =
+            "unexpected content length header with 204 response";
+
+    private record Answer(int status, String body) {}
+
     private final String controller;
     private final Password password;
     private final Duration timeout;
@@ -82,17 +88,15 @@ public final class Rspamd implements SpamFilter {
         if (!secret.isEmpty()) {
             request.header("Password", secret);
         }
-        HttpResponse<String> response = await(request.build());
-        return outcome(response.statusCode(), response.body())
+        Answer response = await(request.build());
+        return outcome(response.status(), response.body())
                 .orElseThrow(() ->
                         new IOException(
                                 "%s responds %d %s"
                                         .formatted(
                                                 address,
-                                                response.statusCode(),
-                                                LogText.of(
-                                                        response.body().replace('"', '\''),
-                                                        SpamLimits.SHOWN_ANSWER))));
+                                                response.status(),
+                                                shown(response.body()))));
     }
 
     /**
@@ -110,15 +114,21 @@ public final class Rspamd implements SpamFilter {
     }
 
     /** Also limits the time for the bodies, unlike the timeout of {@link HttpRequest}. */
-    private HttpResponse<String> await(HttpRequest request) throws IOException {
+    private Answer await(HttpRequest request) throws IOException {
         Future<HttpResponse<String>> response =
                 http.sendAsync(
                         request,
                         BodyHandlers.limiting(BodyHandlers.ofString(), SpamLimits.ANSWER_OCTETS));
         try {
-            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            HttpResponse<String> whole = response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return new Answer(whole.statusCode(), whole.body());
         } catch (ExecutionException e) {
-            throw new IOException(request.uri() + " fails: " + e.getCause(), e);
+            if (e.getCause() instanceof IOException it
+                    && NO_CONTENT_WITH_BODY.equals(it.getMessage())) {
+                return new Answer(204, "");
+            }
+            throw new IOException(
+                    request.uri() + " fails: " + shown(String.valueOf(e.getCause())), e);
         } catch (TimeoutException | CancellationException e) {
             throw new IOException(request.uri() + " does not respond", e);
         } catch (InterruptedException _) {
@@ -127,6 +137,10 @@ public final class Rspamd implements SpamFilter {
         } finally {
             response.cancel(true); // closes the connection, unless the response is complete
         }
+    }
+
+    private static String shown(String text) {
+        return LogText.of(text.replace('"', '\''), SpamLimits.SHOWN_ANSWER);
     }
 
     @Override

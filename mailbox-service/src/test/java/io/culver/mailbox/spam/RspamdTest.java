@@ -9,8 +9,15 @@ import io.culver.mailbox.limits.SpamLimits;
 import io.culver.model.DataSize;
 import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.FakeRspamd.Reply;
+import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -94,6 +101,37 @@ class RspamdTest {
         String text = assertThrows(IOException.class, () -> learn(Verdict.SPAM)).toString();
 
         assertTrue(text.endsWith("responds " + status + " " + body.replace('"', '\'')), text);
+    }
+
+    /** The JDK's server cannot send this. */
+    @Test
+    void aRefusalIsUnderstoodThoughItHasABody() throws IOException {
+        try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                var rspamd =
+                        new Rspamd(
+                                URI.create("http://127.0.0.1:" + socket.getLocalPort()),
+                                () -> "",
+                                timeout)) {
+            Thread.startVirtualThread(() -> {
+                try (Socket client = socket.accept()) {
+                    var in =
+                            new BufferedReader(
+                                    new InputStreamReader(
+                                            client.getInputStream(), StandardCharsets.US_ASCII));
+                    var _ = in.lines().filter("last"::equals).findFirst();
+                    String response =
+                            "HTTP/1.1 204 too few tokens\r\nConnection: close\r\nContent-Length: 2\r\n\r\n{}";
+                    client.getOutputStream().write(response.getBytes(StandardCharsets.US_ASCII));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+            var message = new ByteArrayInputStream("last\n".getBytes(StandardCharsets.US_ASCII));
+
+            assertEquals(
+                    SpamFilter.Outcome.REFUSED,
+                    rspamd.learn(Verdict.SPAM, "a-M1", new DataSize(5), message));
+        }
     }
 
     @Test

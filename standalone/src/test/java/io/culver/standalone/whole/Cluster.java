@@ -22,6 +22,7 @@ final class Cluster implements AutoCloseable {
     private final int searchPort = CulverProcess.freePort();
     private final List<CulverProcess> processes = new ArrayList<>();
     private List<Integer> mailboxNodes = List.of();
+    private String further = "";
     private Program program = CulverProcess::start;
     private Optional<Path> certificates = Optional.empty();
 
@@ -48,6 +49,11 @@ final class Cluster implements AutoCloseable {
     /** Processes that are started after this call run this version instead of the current one. */
     void use(Program version) {
         program = version;
+    }
+
+    /** Processes that are started after this call have this line below {@code culver:}. */
+    void configure(String line) {
+        further = "  " + line + "\n";
     }
 
     /** Processes that are started after this call trust each other by certificates. */
@@ -127,7 +133,7 @@ final class Cluster implements AutoCloseable {
                           cassandra: {contact-points: "%s:%d", keyspace: %s}
                           management: {enabled: %b, port: %d}
                         """,
-                        services(role),
+                        services(role) + further,
                         data,
                         imapPort,
                         mailboxPort,

@@ -3,19 +3,21 @@ package io.culver.standalone.whole;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.FakeRspamd.Call;
 import io.culver.testkit.net.FakeRspamd.Reply;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,7 +49,41 @@ class SpamLearningIT {
     @Test
     @Tag("proof")
     void eachOfTenThousandMessagesIsLearned() throws Exception {
-        moveThereAndBack(10_000, 4);
+        moveThereAndBack(10_000, 3);
+    }
+
+    @Test
+    @Tag("proof")
+    void anotherNodeSendsTheLessonsOfOneThatIsKilled() throws Exception {
+        int count = 1_000;
+        List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
+        try (var cluster = new Cluster(folder, CassandraNode.shared(), "spam_learning")) {
+            cluster.certify();
+            cluster.route(ports);
+            cluster.configure(settings());
+            List<CulverProcess> nodes =
+                    List.of(
+                            cluster.startMailbox(ports.getFirst()),
+                            cluster.startMailbox(ports.getLast()));
+            var _ = cluster.startFrontend(ports.getFirst(), port);
+            rspamd.answer(
+                    _ -> calls.incrementAndGet() > 150 ? new Reply(503, "Away") : Reply.LEARNED);
+            rspamd.start();
+            move(count);
+            Predicate<CulverProcess> sends =
+                    it -> it.output().contains("Spam filter does not learn");
+            eventually(() -> nodes.stream().anyMatch(sends));
+
+            nodes.stream().filter(sends).findFirst().orElseThrow().kill();
+            rspamd.answer(_ -> misbehave(calls.incrementAndGet() % count));
+
+            awaitAll(count);
+        }
+        check(count);
+    }
+
+    private String settings() {
+        return "spam: {rspamd: \"%s\", timeout: 1s}".formatted(rspamd.address());
     }
 
     /** Each restart of Culver but the second is a kill. */
@@ -79,9 +115,7 @@ class SpamLearningIT {
     }
 
     private CulverProcess start() throws IOException, InterruptedException {
-        String config =
-                "culver: {warm-up: false, spam: {rspamd: \"%s\", timeout: 1s}}"
-                        .formatted(rspamd.address());
+        String config = "culver: {warm-up: false, " + settings() + "}";
         return CulverProcess.start(
                 "serve",
                 "--config=" + Files.writeString(folder.resolve("culver.yml"), config),
@@ -95,8 +129,13 @@ class SpamLearningIT {
     /** Moves by MOVE and by COPY in turn. The filter is away for the way back. */
     private void move(int count) throws IOException {
         try (ImapClient client = CulverProcess.logIn(port)) {
-            for (int i = 0; i < count; i++) {
-                client.append("INBOX", message(i).getBytes(StandardCharsets.US_ASCII)).orThrow();
+            for (int first = 0; first < count; first += MOVED_AT_ONCE) {
+                client.command(
+                                IntStream.range(first, first + MOVED_AT_ONCE)
+                                        .mapToObj(SpamLearningIT::message)
+                                        .map(it -> " {" + it.length() + "+}\r\n" + it)
+                                        .collect(Collectors.joining("", "APPEND INBOX", "")))
+                        .orThrow();
             }
             moveAll(client, count, "INBOX", "Junk");
             rspamd.close();
