@@ -89,7 +89,7 @@ final class MailParts {
         threads = node.threads().calls();
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
-        damages = new DamagedContents(node.meters());
+        damages = node.damages();
         uidls = new AccountUidls(store.uidls(), owners);
         globalScripts =
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
@@ -161,6 +161,7 @@ final class MailParts {
                                 restoreMail,
                                 uidls,
                                 globalScripts,
+node.expiry(owners),
                                 dialogues,
                                 objects),
                         streaming),

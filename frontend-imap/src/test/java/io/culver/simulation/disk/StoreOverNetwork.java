@@ -30,6 +30,8 @@ public final class StoreOverNetwork {
                 disk.store().parcels(),
                 disk.store().retentions(),
                 disk.store().uidls(),
+                disk.store().expiries(),
+                disk.store().positions(),
                 disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),

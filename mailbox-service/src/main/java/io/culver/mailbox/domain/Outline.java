@@ -53,6 +53,7 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.RestoreSeen _,
                     Request.Expunge _,
                     Request.RemoveMessages _,
+                    Request.ExpireMessages _,
                     Request.CopyMessages _,
                     Request.MoveMessages _,
                     Request.RenewUidValidity _,

@@ -222,6 +222,7 @@ public final class Permissions {
                     Request.Unsubscribe _,
                     Request.RememberIds _,
                     Request.RemoveMessages _,
+                    Request.ExpireMessages _,
                     Request.RenewUidValidity _,
                     Request.ReserveEmailIds _,
                     Request.SetQuota _ ->

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import io.culver.mailbox.limits.ExpiryLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AclIdentifier;
 import io.culver.model.AnnotationName;
@@ -115,6 +116,14 @@ public sealed interface Request {
      * CANNOT} if the mailbox has another UIDVALIDITY, as the UIDs may then be of other messages.
      */
     record RemoveMessages(MailboxId mailbox, UidValidity validity, UidSet uids)
+implements Request {}
+
+    /**
+     * Expunges up to {@link ExpiryLimits#MESSAGES_AT_ONCE} messages that were saved before a time,
+     * whatever flags they have. Does nothing unless the mailbox is still of this {@linkplain
+     * DiscardedMail#kindOf kind}.
+     */
+    record ExpireMessages(MailboxId mailbox, SpecialUse kind, Instant savedBefore)
             implements Request {}
 
     /**

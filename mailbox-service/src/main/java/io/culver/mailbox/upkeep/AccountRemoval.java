@@ -4,6 +4,7 @@ import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.Deletion;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
@@ -20,6 +21,7 @@ public final class AccountRemoval {
 
     private final RetentionSettings retentions;
     private final UidlPages uidls;
+    private final ExpiryRows expiries;
     private final AccountDeletion accounts;
     private final AccountOwners owners;
     private final IndexCopies copies;
@@ -27,11 +29,13 @@ public final class AccountRemoval {
     public AccountRemoval(
             RetentionSettings retentions,
             UidlPages uidls,
+            ExpiryRows expiries,
             AccountDeletion accounts,
             AccountOwners owners,
             IndexCopies copies) {
         this.retentions = retentions;
         this.uidls = uidls;
+        this.expiries = expiries;
         this.accounts = accounts;
         this.owners = owners;
         this.copies = copies;
@@ -55,6 +59,7 @@ public final class AccountRemoval {
             owners.remove(account, pause);
             uidls.deleteAll(account);
             retentions.delete(account);
+            expiries.delete(account);
             accounts.forget(account);
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
         }

@@ -357,6 +357,8 @@ final class ObjectSimulation {
                             remote(ParcelRows.class, it.parcels()),
                             it.retentions(),
                             it.uidls(),
+                            it.expiries(),
+                            it.positions(),
                             it.accounts(),
                             it.backup(),
                             it.lostChanges(),

@@ -193,6 +193,8 @@ class SnapshotsTest {
                         it.parcels(),
                         it.retentions(),
                         it.uidls(),
+                        it.expiries(),
+                        it.positions(),
                         it.accounts(),
                         it.backup(),
                         it.lostChanges(),

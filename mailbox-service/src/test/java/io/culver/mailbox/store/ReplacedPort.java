@@ -26,6 +26,8 @@ public final class ReplacedPort {
                 store.parcels(),
                 store.retentions(),
                 store.uidls(),
+                store.expiries(),
+                store.positions(),
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),

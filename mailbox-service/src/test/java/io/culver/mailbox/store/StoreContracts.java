@@ -136,6 +136,22 @@ public abstract class StoreContracts {
         @Override
         protected UidlPages pages() {
             return store().uidls();
+}
+}
+
+@Nested
+    class Positions extends LogPositionsContract {
+        @Override
+        protected LogPositions positions() {
+            return store().positions();
+        }
+    }
+
+    @Nested
+    class Discarding extends DiscardedMailContract {
+        @Override
+        protected Store store() {
+            return StoreContracts.this.store();
         }
     }
 

@@ -36,6 +36,7 @@ class CqlRulesTest {
                     "login_history",
                     "index_manifest",
                     "parcel",
+                    "log_position",
                     "shared_with",
                     "home",
                     "schema_version");
@@ -112,10 +113,12 @@ class CqlRulesTest {
                         "shared_with",
                         "home",
                         "retention",
-                        "uidl",
+"uidl",
+                        "expiry",
+                        "log_position",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(19, tables().size());
+        assertEquals(21, tables().size());
     }
 
     @Test

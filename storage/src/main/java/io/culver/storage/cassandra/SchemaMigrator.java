@@ -47,7 +47,9 @@ final class SchemaMigrator {
                     "V011__retention.cql",
                     "V012__sort_keys.cql",
                     "V013__parcel.cql",
-                    "V014__uidl.cql");
+                    "V014__uidl.cql",
+                    "V015__log_position.cql",
+                    "V016__expiry.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

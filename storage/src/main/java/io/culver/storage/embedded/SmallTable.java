@@ -38,6 +38,12 @@ public enum SmallTable {
     /** See {@code EmbeddedParcelRows}. */
     PARCEL(16),
 
+    /** Its keys begin with the receiver. See {@code EmbeddedLogPositions}. */
+    LOG_POSITION(18),
+
+    /** See {@code EmbeddedExpiryRows}. */
+    EXPIRY(19),
+
     /** See {@code EmbeddedUidlPages}. */
     UIDL(24);
 

@@ -57,6 +57,8 @@ public final class CassandraStore {
                 new ParcelTable(client),
                 new RetentionTable(client),
                 new UidlTable(client),
+                new ExpiryTable(client),
+                new LogPositionTable(client),
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,

@@ -35,6 +35,8 @@ public final class EmbeddedStore {
                 new EmbeddedParcelRows(database, needsBucket),
                 new EmbeddedRetentionSettings(database),
                 new EmbeddedUidlPages(database),
+                new EmbeddedExpiryRows(database),
+                new EmbeddedLogPositions(database),
                 EmbeddedAccountStore.in(database),
                 new EmbeddedBackup(database, needsBucket),
                 recovery,

@@ -20,6 +20,8 @@ public final class MemoryStore {
                 new MemoryParcelRows(),
                 new MemoryRetentionSettings(),
                 new MemoryUidlPages(),
+                new MemoryExpiryRows(),
+                new MemoryLogPositions(),
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,
