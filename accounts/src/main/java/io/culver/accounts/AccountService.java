@@ -18,6 +18,7 @@ import io.culver.accounts.grpc.GroupAdministrationGrpcService;
 import io.culver.accounts.grpc.LimitAdministrationGrpcService;
 import io.culver.accounts.grpc.LoginAdministrationGrpcService;
 import io.culver.accounts.grpc.SessionAdministrationGrpcService;
+import io.culver.accounts.grpc.SubmissionGrpcService;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.LoginHistoryLimits;
@@ -114,6 +115,7 @@ public final class AccountService implements AutoCloseable {
         forNodes =
                 List.of(
                         new AdmissionGrpcService(throttle),
+                        new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, forms, identities, authenticator));
         forOperators =
                 List.of(

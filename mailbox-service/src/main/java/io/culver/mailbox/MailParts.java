@@ -17,6 +17,7 @@ import io.culver.mailbox.grpc.FiltersGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.OperationsGrpcService;
+import io.culver.mailbox.grpc.QuotasGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
@@ -123,6 +124,7 @@ final class MailParts {
         return List.of(
                 new MailboxesGrpcService(owners, new AclIdentifiers(accountStore, threads), shared),
                 new FiltersGrpcService(owners, node.clock()),
+                new QuotasGrpcService(owners, node.config().standardQuota()),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, threads));
     }

@@ -3,6 +3,7 @@ package io.culver.proto;
 import com.google.protobuf.ByteString;
 import io.culver.model.Network;
 import io.culver.model.login.AppPassword;
+import io.culver.model.login.AppPassword.Access;
 import io.culver.proto.model.v1.ModelProto;
 import java.time.Instant;
 import java.util.List;
@@ -19,6 +20,8 @@ public final class AppPasswordCodec {
                         .setName(password.terms().name())
                         .setCreated(password.created().toEpochMilli())
                         .setReadOnly(password.terms().isReadOnly())
+                        .setNoSend(password.terms().access() == Access.NO_SEND)
+                        .setSendOnly(password.terms().access() == Access.SEND_ONLY)
                         .addAllNetworks(networks(password.terms()));
         password.terms().expires().ifPresent(time -> message.setExpires(time.toEpochMilli()));
         password.lastUse()
@@ -36,13 +39,20 @@ public final class AppPasswordCodec {
                         message.getName(),
                         message.hasExpires() ? Optional.of(message.getExpires()) : Optional.empty(),
                         message.getNetworksList(),
-                        message.getReadOnly()),
+                        access(message.getReadOnly(), message.getNoSend(), message.getSendOnly())),
                 message.hasUsed()
                         ? Optional.of(
                                 new AppPassword.Use(
                                         Instant.ofEpochMilli(message.getUsed()),
                                         LoginCodec.address(message.getUsedFrom())))
                         : Optional.empty());
+    }
+
+    /** Fails with {@code INVALID} if there are several restrictions. */
+    public static Access access(boolean isReadOnly, boolean isNoSend, boolean isSendOnly) {
+        return Malformed.unless(
+                () -> Access.of(isReadOnly, isNoSend, isSendOnly),
+                "several restrictions of an app password");
     }
 
     /** The networks as text. */
@@ -56,14 +66,14 @@ public final class AppPasswordCodec {
      * @param expires in milliseconds since 1970-01-01T00:00:00Z
      */
     public static AppPassword.Terms terms(
-            String name, Optional<Long> expires, List<String> networks, boolean isReadOnly) {
+            String name, Optional<Long> expires, List<String> networks, Access access) {
         return Malformed.unless(
                 () ->
                         new AppPassword.Terms(
                                 name,
                                 expires.map(Instant::ofEpochMilli),
                                 networks.stream().map(Network::parse).toList(),
-                                isReadOnly),
+                                access),
                 "malformed name or network of an app password");
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.proto;
 
+import io.culver.model.login.LoginClient;
 import io.culver.model.login.PastLogins;
 import java.time.Instant;
 
@@ -15,12 +16,14 @@ public final class PastLoginsCodec {
                 .setFirst(logins.first().toEpochMilli())
                 .setLast(logins.last().toEpochMilli())
                 .setCount(logins.count())
+                .setSending(logins.client().isSending())
                 .build();
     }
 
     public static PastLogins decode(io.culver.proto.mailbox.v1.PastLogins message) {
+        LoginClient client = LoginCodec.decode(message.getClient());
         return new PastLogins(
-                LoginCodec.decode(message.getClient()),
+                message.getSending() ? client.sending() : client,
                 message.getCredential(),
                 message.getFailure(),
                 Instant.ofEpochMilli(message.getFirst()),

@@ -12,6 +12,7 @@ import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.BeginAttemptRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
+import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
@@ -65,6 +66,7 @@ class ContractTest {
                     FindIndexRequest.getDescriptor().getFile(),
                     ListSessionsRequest.getDescriptor().getFile(),
                     KnownDialogueRules.getDescriptor().getFile(),
+                    HasRoomRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),

@@ -7,6 +7,7 @@ import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.proto.mailbox.v1.SubmissionGrpc;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.trust.MethodCallers;
 import io.culver.proto.trust.ProcessRole;
@@ -38,6 +39,7 @@ class MethodCallersTest {
         assertCallers(MessagesGrpc.getReadMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.SEARCH);
         assertCallers(MessagesGrpc.getAppendMethod(), ProcessRole.FRONTEND_IMAP, ProcessRole.LMTP);
         assertCallers(DirectoryGrpc.getFindRecipientMethod(), ProcessRole.LMTP);
+        assertCallers(SubmissionGrpc.getLogInMethod(), ProcessRole.LMTP);
         assertCallers(MessagesGrpc.getStoreMethod(), ProcessRole.FRONTEND_IMAP);
         assertCallers(ChangesGrpc.getAnnounceMethod(), ProcessRole.MAILBOX);
         assertCallers(SweepingGrpc.getSweepMethod(), ProcessRole.MAILBOX);

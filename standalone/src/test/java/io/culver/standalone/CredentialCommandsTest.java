@@ -109,6 +109,24 @@ class CredentialCommandsTest {
         }
     }
 
+    @Test
+    void anAppPasswordThatOnlySendsOpensNoMail() {
+        String password = run("app-password", "add", "ada", "printer", "--send-only").getFirst();
+
+        assertEquals(REFUSED, logIn(password));
+        assertTrue(run("app-password", "list", "ada").getFirst().contains(", send-only"));
+        Commands.refuses(
+                "give only one of",
+                "account",
+                "--data=" + data,
+                "app-password",
+                "add",
+                "ada",
+                "both",
+                "--send-only",
+                "--no-send");
+    }
+
     private static String answer(ImapClient client, String command) {
         return withoutTag(client.command(command).tagged().text());
     }

@@ -20,11 +20,17 @@ public final class CredentialCodec {
     public static Octets encode(ExtraCredential credential, AccountId account) {
         var message = CredentialProto.Credential.newBuilder();
         switch (credential) {
-            case App app ->
-                    message.setAppPassword(
-                            CredentialProto.StoredAppPassword.newBuilder()
-                                    .setDescription(AppPasswordCodec.encode(app.description()))
-                                    .setSha256(OctetsCodec.encode(app.sha256())));
+            case App app -> {
+                var stored =
+                        CredentialProto.StoredAppPassword.newBuilder()
+                                .setDescription(AppPasswordCodec.encode(app.description()))
+                                .setSha256(OctetsCodec.encode(app.sha256()));
+                if (app.description().terms().access().isKnownToEarlierNodes()) {
+                    message.setAppPassword(stored);
+                } else {
+                    message.setRestrictedAppPassword(stored);
+                }
+            }
             case SecondFactor factor ->
                     message.setSecondFactor(
                             CredentialProto.SecondFactor.newBuilder()
@@ -58,13 +64,8 @@ public final class CredentialCodec {
 
     private static Optional<ExtraCredential> decode(CredentialProto.Credential message) {
         return switch (message.getKindCase()) {
-            case APP_PASSWORD -> {
-                CredentialProto.StoredAppPassword app = message.getAppPassword();
-                yield Optional.of(
-                        new App(
-                                AppPasswordCodec.decode(app.getDescription()),
-                                OctetsCodec.decode(app.getSha256())));
-            }
+            case APP_PASSWORD -> Optional.of(decode(message.getAppPassword()));
+            case RESTRICTED_APP_PASSWORD -> Optional.of(decode(message.getRestrictedAppPassword()));
             case SECOND_FACTOR -> {
                 CredentialProto.SecondFactor factor = message.getSecondFactor();
                 yield Optional.of(
@@ -84,6 +85,11 @@ public final class CredentialCodec {
             case ACTS_FOR_OTHERS -> Optional.of(new ActsForOthers());
             case KIND_NOT_SET -> Optional.empty();
         };
+    }
+
+    private static App decode(CredentialProto.StoredAppPassword app) {
+        return new App(
+                AppPasswordCodec.decode(app.getDescription()), OctetsCodec.decode(app.getSha256()));
     }
 
     private static long[] place(AccountId account) {

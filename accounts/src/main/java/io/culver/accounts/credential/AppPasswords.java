@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
+import io.culver.model.login.LoginClient;
 import java.net.InetAddress;
 import java.time.Clock;
 import java.time.Instant;
@@ -101,11 +102,11 @@ public final class AppPasswords {
 
     /**
      * Returns the app password that the client has given; nothing if the account has no such app
-     * password. Fails with {@code AUTHENTICATION_FAILED} if it has expired, or is not valid in the
-     * client's network.
+     * password. Fails with {@code AUTHENTICATION_FAILED} if it has expired, is not valid in the
+     * client's network, or lacks the right for what the client wants.
      */
     public Optional<AppPassword> verify(
-            AccountId account, List<ExtraCredential> own, Secret given, InetAddress client) {
+            AccountId account, List<ExtraCredential> own, Secret given, LoginClient client) {
         Optional<Octets> digest = AppPasswordText.digest(given);
         Optional<AppPassword> found =
                 CredentialRepository.all(own, App.class).stream()
@@ -115,18 +116,24 @@ public final class AppPasswords {
         found.ifPresent(password -> {
             check(password.terms(), client);
             if (isWorthRecording(password)) {
-                background.execute(() -> recordUse(account, password, client));
+                background.execute(() -> recordUse(account, password, client.address()));
             }
         });
         return found;
     }
 
-    private void check(AppPassword.Terms terms, InetAddress client) {
+    private void check(AppPassword.Terms terms, LoginClient client) {
         if (terms.isExpired(clock.instant())) {
             throw refusal("The app password has expired");
         }
-        if (!terms.allows(client)) {
+        if (!terms.allows(client.address())) {
             throw refusal("The app password is not valid in this network");
+        }
+        if (client.isSending() && !terms.access().sendsMail()) {
+            throw refusal("The app password may not send");
+        }
+        if (!client.isSending() && !terms.access().opensMail()) {
+            throw refusal("The app password may only send");
         }
     }
 

@@ -63,10 +63,12 @@ public final class Recipients {
         int end = domain < 0 ? text.length() : domain;
         int plus = text.indexOf('+');
         if (whole.isPresent() || plus <= 0 || plus >= end) {
-            return whole.map(entry -> new Recipient(entry.account(), ""));
+            return whole.map(entry -> new Recipient(entry.account(), entry.login(), ""));
         }
         return entries.apply(new LoginName(text.substring(0, plus) + text.substring(end)))
-                .map(entry -> new Recipient(entry.account(), text.substring(plus + 1, end)));
+                .map(entry ->
+                        new Recipient(
+                                entry.account(), entry.login(), text.substring(plus + 1, end)));
     }
 
     private Optional<Recipient> lookUp(LoginName address, IdentitySources.Users users) {

@@ -190,6 +190,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                 FindRecipientResponse.newBuilder()
                         .setAccountId(IdCodec.encode(recipient.account()))
                         .setDetail(recipient.detail())
+                        .setUser(recipient.user().value())
                         .build());
     }
 

@@ -61,13 +61,20 @@ public final class LoginAdministrationGrpcService
                         request.getName(),
                         request.hasExpires() ? Optional.of(request.getExpires()) : Optional.empty(),
                         request.getNetworksList(),
-                        request.getReadOnly());
+                        AppPasswordCodec.access(
+                                request.getReadOnly(), request.getNoSend(), request.getSendOnly()));
         Secret secret = appPasswords.add(account(request.getLogin()), terms);
         Unary.answer(
                 response,
                 AddAppPasswordResponse.newBuilder()
                         .setPassword(new String(secret.reveal(), StandardCharsets.US_ASCII))
                         .build());
+    }
+
+    @Override
+    public void addRestrictedAppPassword(
+            AddAppPasswordRequest request, StreamObserver<AddAppPasswordResponse> response) {
+        addAppPassword(request, response);
     }
 
     @Override

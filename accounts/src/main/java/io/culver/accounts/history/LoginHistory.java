@@ -150,8 +150,8 @@ public final class LoginHistory {
                 client.address(),
                 client.mechanism(),
                 client.tls(),
-                program.substring(
-                        0, Math.min(program.length(), LoginHistoryLimits.PROGRAM_LENGTH)));
+                program.substring(0, Math.min(program.length(), LoginHistoryLimits.PROGRAM_LENGTH)),
+                client.isSending());
     }
 
     private void add(Kind kind) {

@@ -68,7 +68,7 @@ public final class Authenticator {
                             byPassword.authenticate(
                                     credential.requireUser(),
                                     credential.part(0),
-                                    request.client().address(),
+                                    request.client(),
                                     verified);
                     case Credential.SCRAM -> scram.end(credential);
                     default -> external.byMethod(credential);

@@ -17,7 +17,7 @@ import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.Identity;
-import java.net.InetAddress;
+import io.culver.model.login.LoginClient;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,7 +66,7 @@ public final class PasswordLogins {
 
     /** Fails as {@link Authenticator#authenticate}. */
     Identity authenticate(
-            LoginName login, Secret given, InetAddress client, Consumer<Octets> verified) {
+            LoginName login, Secret given, LoginClient client, Consumer<Octets> verified) {
         Optional<DirectoryEntry> entry = directory.find(login);
         AccountId account = entry.orElse(nobody).account();
         List<ExtraCredential> own = credentials.list(account);
@@ -77,7 +77,7 @@ public final class PasswordLogins {
                     .withReadOnly(used.terms().isReadOnly());
         }
         SecondFactors.Check check = secondFactors.check(account, own, given);
-        int position = order.position(login, client);
+        int position = order.position(login, client.address());
         Identity identity = byPassword(login, entry, own, check, position, verified);
         check.confirmation().run();
         if (!identity.account().equals(account)) {

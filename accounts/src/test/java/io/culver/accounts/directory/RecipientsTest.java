@@ -64,7 +64,7 @@ class RecipientsTest {
     }
 
     private Optional<Recipient> recipient(LoginName account, String detail) {
-        return Optional.of(new Recipient(rig.accounts.find(account), detail));
+        return Optional.of(new Recipient(rig.accounts.find(account), account, detail));
     }
 
     private void assertDeferred(String reason, String address) {

@@ -74,6 +74,13 @@ public final class AdmissionControl {
         }
     }
 
+    /** Counts a login that has no connection here, as one at an MTA. */
+    public void loggedIn(InetAddress client, LoginName user) {
+        if (!trusts(client)) {
+            addressUsers.loggedIn(client, user);
+        }
+    }
+
     /** Admits a connection of an authenticated user; empty if the user has too many. */
     public Optional<UserConnection> admit(InetAddress client, LoginName user) {
         if (trusts(client)) {

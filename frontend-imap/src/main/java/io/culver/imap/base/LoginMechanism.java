@@ -4,17 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.imap.protocol.Exchange;
 import io.culver.imap.protocol.LoginConfig;
-import io.culver.imap.protocol.Mechanism;
-import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.SessionlessMechanism;
 import io.culver.model.Secret;
 import java.util.Optional;
 
 /** LOGIN, for clients without PLAIN: asks for the name, and then for the password. */
-final class LoginMechanism implements Mechanism {
+public final class LoginMechanism implements SessionlessMechanism {
 
     private final LoginConfig config;
 
-    LoginMechanism(LoginConfig config) {
+    public LoginMechanism(LoginConfig config) {
         this.config = config;
     }
 
@@ -24,7 +23,7 @@ final class LoginMechanism implements Mechanism {
     }
 
     @Override
-    public Exchange begin(Session session) {
+    public Exchange begin() {
         return new Questions();
     }
 

@@ -4,17 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.imap.protocol.Exchange;
 import io.culver.imap.protocol.LoginConfig;
-import io.culver.imap.protocol.Mechanism;
-import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.SessionlessMechanism;
 import io.culver.model.Secret;
 import java.util.Arrays;
 
 /** PLAIN: {@code message = [authzid] UTF8NUL authcid UTF8NUL passwd} RFC 4616 §2 */
-final class PlainMechanism implements Mechanism {
+public final class PlainMechanism implements SessionlessMechanism {
 
     private final LoginConfig config;
 
-    PlainMechanism(LoginConfig config) {
+    public PlainMechanism(LoginConfig config) {
         this.config = config;
     }
 
@@ -24,7 +23,7 @@ final class PlainMechanism implements Mechanism {
     }
 
     @Override
-    public Exchange begin(Session session) {
+    public Exchange begin() {
         return this::claim;
     }
 

@@ -123,18 +123,7 @@ final class GrpcLogins {
 
     private DirectoryGrpc.DirectoryBlockingStub directory(LoginRequest login) {
         return Calls.within(
-                CallLimits.CALL, DirectoryGrpc.newBlockingStub(nodes.ofKey(routingKey(login))));
-    }
-
-    /**
-     * Sends logins with the same name or credential to the same node: it has the user's wrong
-     * passwords, and caches the credentials that it has verified.
-     */
-    private static String routingKey(LoginRequest login) {
-        return login.attempt()
-                .map(LoginAttempt::user)
-                .or(() -> login.credential().user().map(user -> user.unicode().value()))
-                .orElseGet(() -> String.valueOf(login.credential().parts().hashCode()));
+                CallLimits.CALL, DirectoryGrpc.newBlockingStub(nodes.ofKey(login.routingKey())));
     }
 
     private Account open(LoginRequest login, AuthenticateResponse response, long began) {
@@ -142,6 +131,6 @@ final class GrpcLogins {
         Identity identity = LoginCodec.decode(response, user);
         return accounts.apply(
                 new GrantedLogin(
-                        identity, login.client(), routingKey(login), response.getGrant(), began));
+                        identity, login.client(), login.routingKey(), response.getGrant(), began));
     }
 }

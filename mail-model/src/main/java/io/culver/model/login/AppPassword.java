@@ -20,16 +20,51 @@ public record AppPassword(String id, Instant created, Terms terms, Optional<Use>
     /** Most networks of one app password. */
     public static final int NETWORKS = 20;
 
+    /** What an app password may be used for. */
+    public enum Access {
+        /** Reading, changing and sending mail. */
+        FULL,
+        /** Reading and changing mail. */
+        NO_SEND,
+        READ_ONLY,
+        SEND_ONLY;
+
+        /**
+         * The access with at most one restriction.
+         *
+         * @throws IllegalArgumentException if there are several
+         */
+        public static Access of(boolean isReadOnly, boolean isNoSend, boolean isSendOnly) {
+            if (isReadOnly ? isNoSend || isSendOnly : isNoSend && isSendOnly) {
+                throw new IllegalArgumentException(
+                        "give only one of --read-only, --no-send and --send-only");
+            }
+            return isReadOnly ? READ_ONLY : isNoSend ? NO_SEND : isSendOnly ? SEND_ONLY : FULL;
+        }
+
+        public boolean opensMail() {
+            return this != SEND_ONLY;
+        }
+
+        public boolean sendsMail() {
+            return this == FULL || this == SEND_ONLY;
+        }
+
+        /** Whether nodes of commit 6afb5745 know it; they would take the others for full access. */
+        public boolean isKnownToEarlierNodes() {
+            return this == FULL || this == READ_ONLY;
+        }
+    }
+
     /**
      * What is decided when an app password is added.
      *
      * @param name what the user calls it; unique within the account
      * @param expires when it ends; empty for never
      * @param networks from where it is accepted; empty for everywhere
-     * @param isReadOnly whether its sessions may change nothing
      */
     public record Terms(
-            String name, Optional<Instant> expires, List<Network> networks, boolean isReadOnly) {
+            String name, Optional<Instant> expires, List<Network> networks, Access access) {
         public Terms {
             if (name.isBlank()
                     || name.length() > NAME_LENGTH
@@ -41,6 +76,20 @@ public record AppPassword(String id, Instant created, Terms terms, Optional<Use>
                 throw new IllegalArgumentException("more than " + NETWORKS + " networks");
             }
             networks = List.copyOf(networks);
+        }
+
+        /** With full access, or only for reading. */
+        public Terms(
+                String name,
+                Optional<Instant> expires,
+                List<Network> networks,
+                boolean isReadOnly) {
+            this(name, expires, networks, isReadOnly ? Access.READ_ONLY : Access.FULL);
+        }
+
+        /** Whether its sessions may change nothing. */
+        public boolean isReadOnly() {
+            return access == Access.READ_ONLY;
         }
 
         public boolean isExpired(Instant now) {

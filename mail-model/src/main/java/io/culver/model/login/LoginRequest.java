@@ -25,4 +25,19 @@ public record LoginRequest(
     public LoginRequest throttledAs(LoginAttempt counted) {
         return new LoginRequest(credential, actingFor, client, Optional.of(counted));
     }
+
+    /** This login at an MTA. */
+    public LoginRequest sending() {
+        return new LoginRequest(credential, actingFor, client.sending(), attempt);
+    }
+
+    /**
+     * Sends logins with the same name or credential to the same node: it has the user's wrong
+     * passwords, and caches the credentials that it has verified.
+     */
+    public String routingKey() {
+        return attempt.map(LoginAttempt::user)
+                .or(() -> credential.user().map(user -> user.unicode().value()))
+                .orElseGet(() -> String.valueOf(credential.parts().hashCode()));
+    }
 }

@@ -31,7 +31,12 @@ import org.jspecify.annotations.Nullable;
 public final class WorkInterceptor implements ServerInterceptor {
     private static final String PACKAGE = "culver.mailbox.v1.";
     private static final Set<String> LOGINS =
-            Set.of("Directory/LogIn", "Directory/Authenticate", "Directory/BeginScram");
+            Set.of(
+                    "Directory/LogIn",
+                    "Directory/Authenticate",
+                    "Directory/BeginScram",
+                    "Submission/LogIn",
+                    "Submission/BeginScram");
 
     private final Workload workload;
 
@@ -66,7 +71,8 @@ public final class WorkInterceptor implements ServerInterceptor {
                             "Changes/News",
                             "Filters/Remember" ->
                             Job.Kind.SEQUEL;
-                    case "Changes/Vanished", "Directory/FindRecipient" -> Job.Kind.COMMAND;
+                    case "Changes/Vanished", "Directory/FindRecipient", "Quotas/HasRoom" ->
+                            Job.Kind.COMMAND;
                     case "Changes/Contents", "Directory/AccountIds", "Sweeping/Sweep" ->
                             Job.Kind.BACKGROUND;
                     default ->

@@ -18,6 +18,8 @@ public final class MethodCallers {
             culver.mailbox.v1.Directory   | frontend-imap        | LogIn Authenticate BeginScram Renew
             culver.mailbox.v1.Directory   | search               | AccountIds
             culver.mailbox.v1.Directory   | lmtp                 | FindRecipient
+            culver.mailbox.v1.Submission  | lmtp                 | LogIn BeginScram
+            culver.mailbox.v1.Quotas      | lmtp                 | HasRoom
             culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep
             culver.mailbox.v1.Weights     | frontend-imap lmtp mailbox search | Follow
             culver.mailbox.v1.Weights     | mailbox              | ListMoving Preload
@@ -58,7 +60,7 @@ public final class MethodCallers {
             culver.mailbox.v1.SessionAdministration | | ListSessions EndSessions
             culver.mailbox.v1.LoginAdministration   | | AddAppPassword ListAppPasswords
             culver.mailbox.v1.LoginAdministration   | | RevokeAppPassword SetSecondFactor ListLogins
-            culver.mailbox.v1.LoginAdministration   | | SetActsForOthers
+            culver.mailbox.v1.LoginAdministration   | | SetActsForOthers AddRestrictedAppPassword
             culver.mailbox.v1.LimitAdministration   | | ListHeldLogins ReleaseLogins
             culver.mailbox.v1.SearchAdministration  | | ShowIndex RebuildIndex VerifyIndex
             """;

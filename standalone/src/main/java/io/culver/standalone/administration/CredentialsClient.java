@@ -35,9 +35,15 @@ public final class CredentialsClient {
                         .setLogin(login.value())
                         .setName(terms.name())
                         .addAllNetworks(AppPasswordCodec.networks(terms))
-                        .setReadOnly(terms.isReadOnly());
+                        .setReadOnly(terms.isReadOnly())
+                        .setNoSend(terms.access() == AppPassword.Access.NO_SEND)
+                        .setSendOnly(terms.access() == AppPassword.Access.SEND_ONLY);
         terms.expires().map(Instant::toEpochMilli).ifPresent(request::setExpires);
-        return ServiceCalls.change(() -> calls().addAppPassword(request.build())).getPassword();
+        return ServiceCalls.change(() ->
+                        terms.access().isKnownToEarlierNodes()
+                                ? calls().addAppPassword(request.build())
+                                : calls().addRestrictedAppPassword(request.build()))
+                .getPassword();
     }
 
     /** The app passwords of an account, the oldest first. */

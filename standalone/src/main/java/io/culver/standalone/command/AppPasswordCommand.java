@@ -49,15 +49,22 @@ final class AppPasswordCommand {
                     @Nullable List<String> networks,
             @Option(
                             names = "--read-only",
-                            description = "Lets its sessions read mail, but change nothing.")
-                    boolean isReadOnly) {
+                            description =
+                                    "Lets its sessions read mail, but change and send nothing.")
+                    boolean isReadOnly,
+            @Option(names = "--no-send", description = "Refuses it for sending through the MTA.")
+                    boolean isNoSend,
+            @Option(
+                            names = "--send-only",
+                            description = "Accepts it only for sending through the MTA.")
+                    boolean isSendOnly) {
         List<String> given = networks == null ? List.of() : networks;
         var terms =
                 new AppPassword.Terms(
                         name,
                         TimeArguments.parse(expires),
                         given.stream().map(Network::parse).toList(),
-                        isReadOnly);
+                        AppPassword.Access.of(isReadOnly, isNoSend, isSendOnly));
         try (AdministrationClient client = account.connect()) {
             out().println(new CredentialsClient(client).addAppPassword(user.login(), terms));
         }
@@ -94,6 +101,8 @@ final class AppPasswordCommand {
         password.terms().expires().ifPresent(time -> fields.put("expires", time));
         fields.put("networks", password.terms().networks());
         fields.put("readOnly", password.terms().isReadOnly());
+        fields.put("opensMail", password.terms().access().opensMail());
+        fields.put("sendsMail", password.terms().access().sendsMail());
         password.lastUse()
                 .ifPresent(use -> {
                     fields.put("used", use.time());
@@ -107,7 +116,13 @@ final class AppPasswordCommand {
         line.append(": created ").append(password.created());
         password.terms().expires().ifPresent(time -> line.append(", ends ").append(time));
         password.terms().networks().forEach(it -> line.append(", from ").append(it));
-        line.append(password.terms().isReadOnly() ? ", read-only" : "");
+        line.append(
+                switch (password.terms().access()) {
+                    case FULL -> "";
+                    case NO_SEND -> ", no-send";
+                    case READ_ONLY -> ", read-only";
+                    case SEND_ONLY -> ", send-only";
+                });
         password.lastUse()
                 .ifPresentOrElse(
                         use ->

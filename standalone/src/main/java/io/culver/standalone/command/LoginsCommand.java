@@ -66,6 +66,7 @@ final class LoginsCommand implements Callable<Integer> {
         fields.put("credential", credential);
         fields.put("address", logins.client().address().getHostAddress());
         fields.put("mechanism", logins.client().mechanism());
+        fields.put("sending", logins.client().isSending());
         fields.put("tls", logins.client().tls());
         fields.put("program", logins.client().program());
         return fields;
@@ -81,7 +82,8 @@ final class LoginsCommand implements Callable<Integer> {
                                 logins.last().toString(),
                                 result + (logins.count() > 1 ? " ×" + logins.count() : ""),
                                 logins.client().address().getHostAddress(),
-                                logins.client().mechanism(),
+                                logins.client().mechanism()
+                                        + (logins.client().isSending() ? " for sending" : ""),
                                 logins.client().tls().isEmpty() ? "no TLS" : logins.client().tls(),
                                 logins.client().program()));
         return text.replaceAll("\\p{Cntrl}", "?").strip();

@@ -4,19 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.imap.protocol.Exchange;
 import io.culver.imap.protocol.Gs2Header;
-import io.culver.imap.protocol.Mechanism;
-import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.SessionlessMechanism;
 import java.net.URI;
 
 /** OAUTHBEARER. RFC 7628 */
-final class OauthBearer implements Mechanism {
+public final class OauthBearer implements SessionlessMechanism {
 
     private final String error;
 
     /**
      * @param issuer where clients find out how to get a token
      */
-    OauthBearer(URI issuer) {
+    public OauthBearer(URI issuer) {
         this.error =
                 "{\"status\":\"invalid_token\",\"openid-configuration\":\""
                         + issuer.toASCIIString().replaceFirst("/$", "")
@@ -30,7 +29,7 @@ final class OauthBearer implements Mechanism {
 
     /** {@code client-resp = (gs2-header kvsep *kvpair kvsep) / kvsep} RFC 7628 §3.1 */
     @Override
-    public Exchange begin(Session session) {
+    public Exchange begin() {
         return response -> {
             String message = new String(response, UTF_8);
             return Gs2Header.of(message)

@@ -3,14 +3,13 @@ package io.culver.imap.extension.oauth;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.imap.protocol.Exchange;
-import io.culver.imap.protocol.Mechanism;
-import io.culver.imap.protocol.Session;
+import io.culver.imap.protocol.SessionlessMechanism;
 
 /**
  * XOAUTH2, which Google and Microsoft used before OAUTHBEARER, and some clients still do: {@code
  * "user=" NAME %x01 "auth=Bearer " TOKEN %x01 %x01}
  */
-final class XOauth2 implements Mechanism {
+public final class XOauth2 implements SessionlessMechanism {
 
     private static final String USER = "user=";
 
@@ -23,7 +22,7 @@ final class XOauth2 implements Mechanism {
     }
 
     @Override
-    public Exchange begin(Session session) {
+    public Exchange begin() {
         return response -> {
             String message = new String(response, UTF_8);
             int end = message.indexOf('\1');

@@ -5,11 +5,14 @@ import io.culver.imap.protocol.Gs2Header;
 import io.culver.imap.protocol.Mechanism;
 import io.culver.imap.protocol.Session;
 import io.culver.imap.store.MailStore;
+import io.culver.model.LoginName;
 import io.culver.model.Octets;
+import io.culver.model.login.ScramChallenge;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** SCRAM-SHA-256. RFC 7677 */
-final class Scram implements Mechanism {
+public final class Scram implements Mechanism {
 
     private final MailStore store;
     private final boolean acceptsPlus;
@@ -30,7 +33,12 @@ final class Scram implements Mechanism {
     @Override
     public Exchange begin(Session session) {
         boolean offersPlus = acceptsPlus && ScramPlus.isPossible(session);
-        return new ScramExchange(store, header -> binding(header, offersPlus));
+        return new ScramExchange(store::beginScram, header -> binding(header, offersPlus));
+    }
+
+    /** Begins an exchange with a client whose TLS session is elsewhere, such as at an MTA. */
+    public static Exchange withoutBinding(Function<LoginName, ScramChallenge> challenges) {
+        return new ScramExchange(challenges, header -> binding(header, false));
     }
 
     /**

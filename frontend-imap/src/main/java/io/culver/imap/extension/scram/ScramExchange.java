@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.culver.imap.protocol.Exchange;
 import io.culver.imap.protocol.Gs2Header;
 import io.culver.imap.protocol.RefusedClaim;
-import io.culver.imap.store.MailStore;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.login.ScramChallenge;
@@ -29,7 +28,7 @@ final class ScramExchange implements Exchange {
     private static final String MALFORMED = "Malformed SCRAM message";
     private static final String WRONG_CHANNEL = "Wrong channel binding";
 
-    private final MailStore store;
+    private final Function<LoginName, ScramChallenge> challenges;
     private final Function<Gs2Header, Optional<Octets>> binding;
     private Optional<Begun> begun = Optional.empty();
 
@@ -50,8 +49,10 @@ final class ScramExchange implements Exchange {
      * @param binding returns the data that binds the exchange to its TLS session, or empty if the
      *     client's header is not acceptable
      */
-    ScramExchange(MailStore store, Function<Gs2Header, Optional<Octets>> binding) {
-        this.store = store;
+    ScramExchange(
+            Function<LoginName, ScramChallenge> challenges,
+            Function<Gs2Header, Optional<Octets>> binding) {
+        this.challenges = challenges;
         this.binding = binding;
     }
 
@@ -79,7 +80,7 @@ final class ScramExchange implements Exchange {
         } catch (IllegalArgumentException invalid) {
             return new RefusedClaim(user.get(), "Unknown user");
         }
-        ScramChallenge challenge = store.beginScram(login);
+        ScramChallenge challenge = challenges.apply(login);
         String nonce = first.group(2) + challenge.nonce();
         String salt = base64(challenge.salt().toArray());
         String server = "r=" + nonce + ",s=" + salt + ",i=" + challenge.iterations();

@@ -38,7 +38,7 @@ final class ScramPlus implements Mechanism {
     @Override
     public Exchange begin(Session session) {
         return new ScramExchange(
-                store,
+                store::beginScram,
                 header ->
                         session.peer()
                                 .channelBinding(
