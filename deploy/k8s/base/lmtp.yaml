@@ -21,6 +21,14 @@ spec:
           env:
             - name: CULVER_LMTP_ADDRESS
               value: 0.0.0.0
+            - name: CULVER_AUTH_ENABLED
+              value: "true"
+            - name: CULVER_AUTH_ADDRESS
+              value: 0.0.0.0
+            - name: CULVER_LOOKUP_ENABLED
+              value: "true"
+            - name: CULVER_LOOKUP_ADDRESS
+              value: 0.0.0.0
             - name: CULVER_IMAP_CERTIFICATE
               value: /etc/culver/imap/tls.crt
             - name: CULVER_IMAP_KEY
@@ -28,6 +36,10 @@ spec:
           ports:
             - name: lmtp
               containerPort: 1024
+            - name: auth
+              containerPort: 1026
+            - name: lookup
+              containerPort: 1027
           lifecycle:
             preStop:
               sleep:
@@ -60,6 +72,12 @@ spec:
     - name: lmtp
       port: 1024
       targetPort: lmtp
+    - name: auth
+      port: 1026
+      targetPort: auth
+    - name: lookup
+      port: 1027
+      targetPort: lookup
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -89,6 +107,14 @@ spec:
               culver.io/delivery: allowed
       ports:
         - port: lmtp
+    # Any program that reaches these ports can try passwords without delay, and find out which users exist.
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              culver.io/questions: allowed
+      ports:
+        - port: auth
+        - port: lookup
   egress:
     - to:
         - podSelector:

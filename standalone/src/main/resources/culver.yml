@@ -67,6 +67,27 @@ culver:
     # Whether mail to a full account is returned to its sender. Otherwise the MTA keeps it and tries again.
     reject-over-quota: false
 
+  # Checks the logins of users who send mail through an MTA, by Dovecot's authentication protocol. For the
+  # roles all and lmtp.
+  auth:
+    # Whether to listen on the port.
+    enabled: false
+    # The protocol has no TLS, and whoever reaches the port can try passwords without delay. 0 picks a free
+    # port.
+    address: 127.0.0.1
+    port: 1026
+    # A Unix socket on which to listen, with or without the port, such as /run/culver/auth. Whoever may enter
+    # its directory can connect. Empty: none.
+    socket: ""
+
+  # Tells Postfix which addresses exist, who may send as them, and whether their mailboxes are full, by its
+  # socketmap and policy protocols. For the roles all and lmtp; the keys are like those above.
+  lookup:
+    enabled: false
+    address: 127.0.0.1
+    port: 1027
+    socket: ""
+
   sieve:
     # Whether front ends serve ManageSieve, by which mail programs manage users' mail filters. They listen on
     # the address of IMAP, and take the same certificates and logins.

@@ -30,9 +30,16 @@ public final class DemoPorts {
         if (List.of("-h", "--help", "-V", "--version").stream().anyMatch(options::containsKey)) {
             return;
         }
-        for (String option : List.of("--port", "--tls-port", "--lmtp-port", "--sieve-port")) {
+        for (String option :
+                List.of(
+                        "--port",
+                        "--tls-port",
+                        "--lmtp-port",
+                        "--auth-port",
+                        "--lookup-port",
+                        "--sieve-port")) {
             String address =
-                    option.equals("--lmtp-port")
+                    option.matches("--(lmtp|auth|lookup)-port")
                             ? "127.0.0.1"
                             : options.getOrDefault("--address", "");
             String port = options.getOrDefault(option, "0");

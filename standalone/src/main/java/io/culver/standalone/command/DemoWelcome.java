@@ -32,6 +32,11 @@ record DemoWelcome(String login, String password, String address) {
                 .ifPresent(at ->
                         out.printf(
                                 "%n  LMTP      %s takes mail for %s", text(at.address()), address));
+        server.auth()
+                .ifPresent(at -> out.printf("%n  Auth      %s checks logins for an MTA", text(at)));
+        server.lookup()
+                .ifPresent(at ->
+                        out.printf("%n  Lookup    %s checks addresses for Postfix", text(at)));
         server.scripts()
                 .ifPresent(at -> out.printf("%n  Sieve     %s takes mail filters", text(at)));
         out.printf("%n  (the certificate is self-signed: your client must accept it)%n%n");

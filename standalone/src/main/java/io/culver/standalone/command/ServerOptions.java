@@ -39,6 +39,19 @@ final class ServerOptions {
     @Nullable Integer lmtpPort;
 
     @Option(
+            names = "--auth-port",
+            paramLabel = "N",
+            description =
+                    "Checks the logins at an MTA on this port, as Dovecot does; 0 picks a free one.")
+    @Nullable Integer authPort;
+
+    @Option(
+            names = "--lookup-port",
+            paramLabel = "N",
+            description = "Answers Postfix' lookups of addresses on this port; 0 picks a free one.")
+    @Nullable Integer lookupPort;
+
+    @Option(
             names = "--sieve-port",
             paramLabel = "N",
             description =
@@ -72,6 +85,10 @@ final class ServerOptions {
         put(keys, "culver.imap.tls-port", tlsPort);
         put(keys, "culver.lmtp.enabled", lmtpPort == null ? null : true);
         put(keys, "culver.lmtp.port", lmtpPort);
+        put(keys, "culver.auth.enabled", authPort == null ? null : true);
+        put(keys, "culver.auth.port", authPort);
+        put(keys, "culver.lookup.enabled", lookupPort == null ? null : true);
+        put(keys, "culver.lookup.port", lookupPort);
         put(keys, "culver.sieve.enabled", sievePort == null ? null : true);
         put(keys, "culver.sieve.port", sievePort);
         put(keys, "culver.imap.insecure-plaintext-login", insecurePlaintextLogin ? true : null);

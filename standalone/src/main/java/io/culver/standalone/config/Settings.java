@@ -80,6 +80,8 @@ public final class Settings implements AutoCloseable {
                         ServerSettings.class,
                         ImapSettings.class,
                         LmtpSettings.class,
+                        AuthSettings.class,
+                        LookupSettings.class,
                         SieveSettings.class,
                         LoginSettings.class,
                         LimitSettings.class,
@@ -116,6 +118,14 @@ public final class Settings implements AutoCloseable {
 
     public LmtpSettings lmtp() {
         return bound(LmtpSettings.class);
+    }
+
+    public AuthSettings auth() {
+        return bound(AuthSettings.class);
+    }
+
+    public LookupSettings lookup() {
+        return bound(LookupSettings.class);
     }
 
     public SieveSettings sieve() {

@@ -29,6 +29,7 @@ public final class ConfigurationCheck {
             settings.readAll();
             checkData(Path.of(settings.server().data()));
             Stores.check(settings);
+            harmless.putAll(MtaQuestions.harmless(settings));
             Buckets.open(settings.objects(), Clock.systemUTC())
                     .ifPresent(it -> it.buckets().forEach(Bucket::close));
             Map.of(

@@ -11,6 +11,7 @@ import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -71,7 +72,11 @@ public final class CulverServer implements AutoCloseable {
             case MAILBOX -> mailbox.startNode();
             case SEARCH -> search.startNode();
             case FRONTEND_IMAP -> frontends.startImap(neededNodes(ProcessRole.FRONTEND_IMAP));
-            case LMTP -> frontends.startLmtp(neededNodes(ProcessRole.LMTP));
+            case LMTP -> {
+                Nodes nodes = neededNodes(ProcessRole.LMTP);
+                frontends.startLmtp(nodes);
+                new MtaQuestions(process).start(nodes);
+            }
         }
         management.decide(Management.SERVING, () -> true);
         missingNodes.ifPresent(MissingNodes::check);
@@ -139,6 +144,7 @@ public final class CulverServer implements AutoCloseable {
         if (settings.lmtp().enabled()) {
             frontends.startLmtp(mailboxNode);
         }
+        new MtaQuestions(process).start(mailboxNode);
     }
 
     private Nodes inProcessNode(String name) {
@@ -162,6 +168,10 @@ public final class CulverServer implements AutoCloseable {
         return mailbox.administration();
     }
 
+    MeterRegistry meters() {
+        return process.meters();
+    }
+
     /** The IMAP front end, if this process has one. */
     public Optional<ImapFrontend> frontend() {
         return frontends.imap();
@@ -175,6 +185,16 @@ public final class CulverServer implements AutoCloseable {
     /** The LMTP server, if this process has one. */
     public Optional<LmtpFrontend> lmtp() {
         return frontends.lmtp();
+    }
+
+    /** Where this process checks the logins at MTAs, if it has a port for that. */
+    public Optional<InetSocketAddress> auth() {
+        return Optional.ofNullable(process.listening().get(MtaQuestions.AUTH));
+    }
+
+    /** Where this process answers the lookups of MTAs, if it has a port for that. */
+    public Optional<InetSocketAddress> lookup() {
+        return Optional.ofNullable(process.listening().get(MtaQuestions.LOOKUP));
     }
 
     /**

@@ -102,7 +102,7 @@ final class ImapConfigs {
         return new MessageLimitConfig(perCommand, perSave);
     }
 
-    private static AdmissionConfig admission(LimitSettings limits, ThrottleLimits throttle) {
+    static AdmissionConfig admission(LimitSettings limits, ThrottleLimits throttle) {
         return new AdmissionConfig(
                 networks("culver.limits.trusted-networks", limits.trustedNetworks()),
                 atLeast(1, "culver.limits.connections-per-minute", limits.connectionsPerMinute()),

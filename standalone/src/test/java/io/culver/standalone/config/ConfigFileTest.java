@@ -37,6 +37,8 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
+              auth: {enabled: true, address: au, port: 31, socket: as}
+              lookup: {enabled: true, address: lo, port: 32, socket: ls}
               sieve: {enabled: true, port: 25}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
@@ -208,6 +210,8 @@ class ConfigFileTest {
                             "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
+            assertEquals(new AuthSettings(true, "au", 31, "as"), settings.auth());
+            assertEquals(new LookupSettings(true, "lo", 32, "ls"), settings.lookup());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());

@@ -1,0 +1,45 @@
+package io.culver.lmtp.lookup;
+
+import io.culver.lmtp.protocol.MailAddress;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import java.util.Optional;
+
+/**
+ * The accounts behind addresses. Methods fail with a {@link MailException} if there is no answer
+ * now.
+ */
+public interface Owners {
+    /**
+     * The account that gets the mail for an address; empty only if it is certain that there is
+     * none.
+     */
+    Optional<Owner> find(LoginName address);
+
+    /**
+     * Whether the account's quota allows one more message.
+     *
+     * @param octets 0 if the size is unknown
+     */
+    boolean hasRoom(AccountId account, long octets);
+
+    /**
+     * An account.
+     *
+     * @param user its main login name; empty from nodes up to commit 6afb5745
+     */
+    record Owner(AccountId account, String user) {}
+
+    /** As {@link #find(LoginName)}, for any text that an MTA sends as an address. */
+    default Optional<Owner> ownerOf(String address) {
+        boolean isHalfQuoted = address.lastIndexOf('"') == 0;
+        LoginName name;
+        try {
+            name = new LoginName(isHalfQuoted ? address : new MailAddress(address).name());
+        } catch (IllegalArgumentException invalid) {
+            return Optional.empty();
+        }
+        return find(name);
+    }
+}

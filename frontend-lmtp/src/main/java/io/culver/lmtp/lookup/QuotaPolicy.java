@@ -1,0 +1,84 @@
+package io.culver.lmtp.lookup;
+
+import io.culver.lmtp.limits.QuestionLimits;
+import io.culver.lmtp.socket.Connection;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The policy that refuses mail for full accounts. It leaves all other mail to the MTA's next rule.
+ */
+final class QuotaPolicy {
+    private static final String QUESTION = "room";
+    private static final String UNDECIDED = "DUNNO";
+    private static final Set<String> READ = Set.of("request", "recipient", "size");
+    private static final Pattern SIZE = Pattern.compile("[0-9]{1,18}");
+
+    private final Owners owners;
+    private final String full;
+    private final LookupLog log;
+
+    /**
+     * @param rejectsOverQuota whether mail to a full account bounces; otherwise its sender tries
+     *     again
+     */
+    QuotaPolicy(Owners owners, boolean rejectsOverQuota, LookupLog log) {
+        this.owners = owners;
+        this.full =
+                rejectsOverQuota
+                        ? "552 5.2.2 The mailbox is full"
+                        : "452 4.2.2 The mailbox is full; try again later";
+        this.log = log;
+    }
+
+    /**
+     * Answers one request: {@code *(name "=" value LF) LF}
+     *
+     * @return false if it is malformed; the protocol then wants no reply, but the end of the
+     *     connection
+     */
+    boolean answer(Connection connection) throws IOException {
+        Map<String, String> request = new HashMap<>();
+        for (String line = line(connection); !line.isEmpty(); line = line(connection)) {
+            int equals = line.indexOf('=');
+            if (equals < 0) {
+                log.malformed("A line of a policy request is no attribute");
+                return false;
+            }
+            if (READ.contains(line.substring(0, equals))) {
+                request.putIfAbsent(line.substring(0, equals), line.substring(equals + 1));
+            }
+        }
+        if (!"smtpd_access_policy".equals(request.get("request"))) {
+            log.malformed("The request is no smtpd_access_policy");
+            return false;
+        }
+        String size = request.getOrDefault("size", "");
+        long octets = SIZE.matcher(size).matches() ? Long.parseLong(size) : 0;
+        connection.write(
+                "action=" + action(request.getOrDefault("recipient", ""), octets) + "\n\n");
+        return true;
+    }
+
+    /** What is cut off is too long for an address. */
+    private static String line(Connection connection) throws IOException {
+        return connection.readLine(QuestionLimits.LOOKUP).value();
+    }
+
+    private String action(String recipient, long octets) {
+        try {
+            boolean hasRoom =
+                    owners.ownerOf(recipient)
+                            .map(it -> owners.hasRoom(it.account(), octets))
+                            .orElse(true);
+            log.answered(QUESTION, recipient, hasRoom);
+            return hasRoom ? UNDECIDED : full;
+        } catch (RuntimeException failure) {
+            log.deferred(QUESTION, failure);
+            return "DEFER_IF_PERMIT 4.3.0 The mailbox is unavailable; try again later";
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.culver.lmtp.lookup;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.culver.lmtp.limits.QuestionLimits;
+import io.culver.lmtp.socket.Connection;
+import io.culver.lmtp.socket.Connection.Text;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * Two tables with addresses as keys. {@code recipients} has all for which mail is accepted; {@code
+ * senders} has the login name of the user who may send as each.
+ */
+final class Socketmap {
+    private static final String RECIPIENTS = "recipients";
+    private static final String SENDERS = "senders";
+    private static final String NOT_FOUND = "NOTFOUND ";
+
+    private final Owners owners;
+    private final LookupLog log;
+
+    Socketmap(Owners owners, LookupLog log) {
+        this.owners = owners;
+        this.log = log;
+    }
+
+    /**
+     * Answers one request: {@code length ":" table SP key ","}
+     *
+     * @return false if the next request cannot be found after this one
+     */
+    boolean answer(Connection connection) throws IOException {
+        Optional<Text> request = readNetstring(connection);
+        String reply =
+                request.map(this::reply).orElseGet(() -> refusal("The request is no netstring"));
+        connection.write(reply.getBytes(UTF_8).length + ":" + reply + ",");
+        return request.isPresent();
+    }
+
+    private static Optional<Text> readNetstring(Connection connection) throws IOException {
+        int length = 0;
+        int digits = 0;
+        for (int octet = connection.read(); octet != ':'; octet = connection.read()) {
+            if (octet < '0' || octet > '9' || ++digits > QuestionLimits.LENGTH_DIGITS) {
+                return Optional.empty();
+            }
+            length = 10 * length + octet - '0';
+        }
+        Text text = connection.readText(length, QuestionLimits.LOOKUP);
+        return connection.read() == ',' ? Optional.of(text) : Optional.empty();
+    }
+
+    private String reply(Text request) {
+        int space = request.value().indexOf(' ');
+        String table = request.value().substring(0, Math.max(0, space));
+        if (!table.equals(RECIPIENTS) && !table.equals(SENDERS)) {
+            return refusal("No such table; there are recipients and senders");
+        }
+        String address = request.value().substring(space + 1);
+        try {
+            Optional<String> value =
+                    owners.ownerOf(address)
+                            .flatMap(it ->
+                                    table.equals(SENDERS) ? sender(it) : Optional.of(address));
+            log.answered(table, address, value.isPresent());
+            return value.map(it -> "OK " + it).orElse(NOT_FOUND);
+        } catch (RuntimeException failure) {
+            log.deferred(table, failure);
+            return "TEMP The accounts cannot be read now";
+        }
+    }
+
+    /** Postfix would take a name with a comma for several, and let each of them send. */
+    private static Optional<String> sender(Owners.Owner owner) {
+        if (owner.user().isEmpty()) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "A mailbox node is of an earlier version");
+        }
+        return Optional.of(owner.user()).filter(user -> !user.contains(","));
+    }
+
+    private String refusal(String reason) {
+        log.malformed(reason);
+        return "PERM " + reason;
+    }
+}
