@@ -2,46 +2,21 @@
 """Thunderbird, as installed and with CONDSTORE."""
 
 import base64
-import json
 import re
 from collections import Counter
 from dataclasses import asdict, replace
 
 from judge import LATE, MAILS, Message, Trial, same, true, wait_until
-from judge.thunderbird import Thunderbird, start_screen
+from judge.thunderbird import LOOPBACK, Thunderbird, provider_extension, start_screen
 
 ADDED = re.compile(rb"\AX-Mozilla-Status: .*\nX-Mozilla-Status2: .*\n")
 """The header fields that Thunderbird adds to messages on disk."""
-LOOPBACK = "127.0.0.1"
-"""For logins by token, Thunderbird needs a host name with a dot."""
 NEW_FOLDER = "Entwürfe & mehr"
 
 
 def ended(mail):
     """Adds a missing line end, as Thunderbird does on disk."""
     return Message(mail.octets.removesuffix(b"\r\n") + b"\r\n")
-
-
-def provider_extension(trial):
-    """Tells Thunderbird where the users of a server log in: it knows only large providers by itself."""
-    metadata = trial.server.provider()
-    manifest = {
-        "manifest_version": 2,
-        "name": "Company login",
-        "version": "1",
-        "browser_specific_settings": {"gecko": {"id": "login@example.org"}},
-        "oauth_provider": {
-            "issuer": "login.example.org",
-            "clientId": "thunderbird",
-            "authorizationEndpoint": metadata["authorization_endpoint"],
-            "tokenEndpoint": metadata["token_endpoint"],
-            "redirectionEndpoint": "http://localhost/thunderbird",
-            "usePKCE": True,
-            "hostnames": [LOOPBACK],
-            "scopes": "openid",
-        },
-    }
-    return trial.write("extension/manifest.json", json.dumps(manifest)).parent
 
 
 def log_in_by_token(trial, thunderbird):

@@ -1,5 +1,6 @@
 """Thunderbird on a virtual screen. Thunderbird itself logs its IMAP commands."""
 
+import json
 import os
 import re
 import shutil
@@ -11,6 +12,8 @@ from .message import same
 from .trial import wait_until
 
 SESSION = Path(__file__).resolve().parents[1] / "thunderbird/session.js"
+LOOPBACK = "127.0.0.1"
+"""For logins by token, Thunderbird needs a host name with a dot."""
 COMMAND = re.compile(r"S-(.*):SendData: (.*)")
 REFUSAL = re.compile(r"CreateNewLineFromSocket: ((?:\*|\d+) (?:NO|BAD) .*)")
 
@@ -89,6 +92,28 @@ class Thunderbird(Marionette):
         if kind is Failure and self.program.poll() is None:
             (self.folder / "screen.png").write_bytes(self.picture())
             raise Failure(f"{error}; refused were {self.refusals()}")
+
+
+def provider_extension(trial):
+    """Tells Thunderbird where the users of a server log in: it knows only large providers by itself."""
+    metadata = trial.server.provider()
+    manifest = {
+        "manifest_version": 2,
+        "name": "Company login",
+        "version": "1",
+        "browser_specific_settings": {"gecko": {"id": "login@example.org"}},
+        "oauth_provider": {
+            "issuer": "login.example.org",
+            "clientId": "thunderbird",
+            "authorizationEndpoint": metadata["authorization_endpoint"],
+            "tokenEndpoint": metadata["token_endpoint"],
+            "redirectionEndpoint": "http://localhost/thunderbird",
+            "usePKCE": True,
+            "hostnames": [LOOPBACK],
+            "scopes": "openid",
+        },
+    }
+    return trial.write("extension/manifest.json", json.dumps(manifest)).parent
 
 
 def start_screen(trial):

@@ -1,29 +1,22 @@
 package io.culver.standalone.whole;
 
+import static io.culver.standalone.whole.PostfixPage.subjects;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.model.LoginName;
-import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ScriptsClient;
-import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
-import io.culver.standalone.server.SelfSignedCertificate;
-import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
-import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -38,37 +31,23 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class PostfixIT {
     private static final int MESSAGES = 20;
-    private static final String PASSWORD = "correct horse";
 
     @TempDir private Path folder;
 
-    private int lmtpPort;
-    private Path directory;
+    private PostfixPage page;
 
     @BeforeEach
     void prepare() throws IOException {
-        assumeTrue(Postfix.isUsable(), "postfix is not installed, or this user is not root");
-        lmtpPort = ReservedPort.next();
-        directory = Files.createDirectory(folder.resolve("postfix"));
-        Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        page = new PostfixPage(folder);
     }
 
-    /** With the lines of docs/delivery.md, but other ports. */
     @Test
     void receivesRedirectsAndAnswersMail() throws IOException, InterruptedException {
-        String section =
-                Files.readString(Path.of("../docs/delivery.md"))
-                        .replaceFirst("(?s).*\n## Postfix\n(.*?)\n#.*", "$1");
-        String lines =
-                section.lines()
-                        .filter(line -> line.matches(" {4}\\w+ =.*"))
-                        .map(line -> line.strip().replace(":1024", ":" + lmtpPort) + "\n")
-                        .collect(Collectors.joining());
-        String relay = section.replaceFirst("(?s).*`culver.lmtp.relay: (.*?):25`.*", "$1");
         try (var outside = new SmtpSink(0, "8BITMIME", "SMTPUTF8");
-                var postfix = new Postfix(directory, lines, outside);
-                CulverServer server = start(relay + ":" + postfix.port())) {
-            addAccount();
+                Postfix postfix = page.startPostfix(outside);
+                CulverServer server =
+                        page.startCulver(postfix, Map.of("culver.quota.storage", "1M"))) {
+            page.addAccount(PostfixPage.ADA);
             activate(
                     """
                     require ["copy", "vacation"];
@@ -96,6 +75,12 @@ class PostfixIT {
                         C: Subject: news
                         C:
                         C: .
+                        S: 250
+                        C: MAIL FROM:<eve@example.com> SIZE=2000000
+                        S: 250
+                        C: RCPT TO:<ada+lists@example.org>
+                        S: 452 4.2.2
+                        C: RCPT TO:<sales@example.org>
                         S: 250
                         """);
             }
@@ -125,16 +110,17 @@ class PostfixIT {
     /** Over TLS, and also what came while Culver was stopped. */
     @Test
     void deliversEachMessageOnce() throws IOException, InterruptedException {
-        try (var postfix = new Postfix(directory, lmtpPort)) {
-            try (CulverServer server = start("")) {
-                addAccount();
+        try (var postfix =
+                new Postfix(Files.createDirectory(folder.resolve("postfix")), page.lmtp)) {
+            try (CulverServer server = page.startCulver(postfix, Map.of())) {
+                page.addAccount(PostfixPage.ADA);
                 send(postfix, "early");
                 eventually(() -> postfix.logged("status=sent").size() == MESSAGES);
                 assertEquals(MESSAGES, subjects(server).size());
             }
             send(postfix, "late");
             eventually(() -> !postfix.logged("status=deferred").isEmpty());
-            try (CulverServer server = start("")) {
+            try (CulverServer server = page.startCulver(postfix, Map.of())) {
                 eventually(() -> postfix.logged("status=sent").size() == 2 * MESSAGES);
                 List<String> subjects = subjects(server);
                 assertEquals(2 * MESSAGES, subjects.size());
@@ -143,37 +129,6 @@ class PostfixIT {
             assertEquals(List.of(), postfix.logged("status=bounced"));
             assertFalse(postfix.logged("TLS connection established").isEmpty());
             assertFalse(postfix.logged("removed").isEmpty());
-        }
-    }
-
-    private CulverServer start(String relay) throws IOException {
-        SelfSignedCertificate pair = SelfSignedCertificate.in(folder, Instant.now());
-        return CulverServer.start(
-                Settings.of(
-                        Map.of(
-                                "culver.data",
-                                folder.resolve("culver").toString(),
-                                "culver.imap.port",
-                                0,
-                                "culver.imap.tls-port",
-                                0,
-                                "culver.imap.certificate",
-                                pair.certificate().toString(),
-                                "culver.imap.key",
-                                pair.key().toString(),
-                                "culver.imap.insecure-plaintext-login",
-                                true,
-                                "culver.lmtp.enabled",
-                                true,
-                                "culver.lmtp.relay",
-                                relay,
-                                "culver.lmtp.port",
-                                lmtpPort)));
-    }
-
-    private void addAccount() {
-        try (var client = AdministrationClient.open(folder.resolve("culver"))) {
-            client.addAccount(new LoginName("ada@example.org"), Secret.of(PASSWORD));
         }
     }
 
@@ -195,22 +150,6 @@ class PostfixIT {
                         """
                                 .formatted(subject, i));
             }
-        }
-    }
-
-    private static List<String> subjects(CulverServer server) {
-        try (ImapClient client =
-                ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow())) {
-            var _ = client.read();
-            client.login("ada@example.org", PASSWORD).orThrow();
-            client.command("EXAMINE INBOX").orThrow();
-            return client
-                    .command("FETCH 1:* BODY.PEEK[HEADER.FIELDS (SUBJECT)]")
-                    .orThrow()
-                    .untagged()
-                    .stream()
-                    .map(message -> message.text().replaceFirst("(?s).*Subject: ", ""))
-                    .toList();
         }
     }
 }

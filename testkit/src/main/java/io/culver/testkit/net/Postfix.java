@@ -18,6 +18,15 @@ import java.util.stream.Stream;
 public final class Postfix implements AutoCloseable {
     private static final Path PROGRAMS = Path.of("/usr/lib/postfix/sbin");
 
+    private static final Path DEBIAN = Path.of("/usr/share/postfix");
+
+    /** What Debian's installer adds, as far as it matters here. */
+    private static final String OF_INSTALLER =
+            """
+            smtpd_relay_restrictions = permit_mynetworks permit_sasl_authenticated defer_unauth_destination
+            recipient_delimiter = +
+            """;
+
     /** Where mail waits. */
     private static final List<String> QUEUES =
             List.of("maildrop", "incoming", "active", "deferred", "hold", "corrupt");
@@ -44,30 +53,47 @@ public final class Postfix implements AutoCloseable {
     }
 
     /**
-     * Starts a Postfix that sends mail for other domains to a sink.
+     * Starts a Postfix with the files of a fresh Debian. It sends mail for other domains to a sink.
      *
-     * @param lines additional lines for {@code main.cf}
+     * @param commands a shell script that changes these files, by {@code postconf}
      */
-    public Postfix(Path directory, String lines, SmtpSink outside)
+    public Postfix(Path directory, String commands, SmtpSink outside)
             throws IOException, InterruptedException {
-        this(
-                directory,
-                "default_transport = smtp:[127.0.0.1]:"
+        this.directory = directory;
+        Files.writeString(
+                directory.resolve("main.cf"),
+                Files.readString(DEBIAN.resolve("main.cf.debian"))
+                        + OF_INSTALLER
+                        + main()
+                        + "default_transport = smtp:[127.0.0.1]:"
                         + outside.address().getPort()
-                        + "\n"
-                        + lines);
+                        + "\n");
+        Files.writeString(
+                directory.resolve("master.cf"),
+                Files.readString(DEBIAN.resolve("master.cf.dist"))
+                        .replaceFirst("(?m)^smtp +inet", port + " inet"));
+        var shell = new ProcessBuilder("sh", "-ec", commands).inheritIO();
+        shell.environment().put("MAIL_CONFIG", directory.toString());
+        if (shell.start().waitFor() != 0) {
+            throw new IOException("cannot configure Postfix by " + commands);
+        }
+        master = start();
     }
 
     private Postfix(Path directory, String lines) throws IOException, InterruptedException {
         this.directory = directory;
-        // Postfix works as a user of its own.
-        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         Files.writeString(directory.resolve("main.cf"), main() + lines);
         Files.writeString(directory.resolve("master.cf"), services());
+        master = start();
+    }
+
+    private Process start() throws IOException, InterruptedException {
+        // Postfix works as a user of its own.
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
         install("700", "active", "bounce", "corrupt", "defer", "deferred", "flush", "hold");
         install("700", "incoming", "private", "saved", "trace", "data");
         install("755", "maildrop", "pid", "public");
-        master =
+        Process started =
                 new ProcessBuilder(
                                 PROGRAMS.resolve("master").toString(),
                                 "-d",
@@ -76,7 +102,8 @@ public final class Postfix implements AutoCloseable {
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve("master.log").toFile())
                         .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(master::destroy));
+        Runtime.getRuntime().addShutdownHook(new Thread(started::destroy));
+        return started;
     }
 
     /** Whether Postfix is installed, and this process runs as root. */
@@ -102,8 +129,6 @@ public final class Postfix implements AutoCloseable {
         mynetworks = 127.0.0.1/32
         smtpd_authorized_xclient_hosts = 127.0.0.1
         smtp_dns_support_level = disabled
-        address_verify_poll_delay = 1s
-        address_verify_poll_count = 60
         lmtp_tls_security_level = may
         lmtp_tls_loglevel = 1
         minimal_backoff_time = 1s

@@ -1,0 +1,102 @@
+package io.culver.standalone.whole;
+
+import static io.culver.standalone.whole.CulverProcess.ACCOUNT;
+import static io.culver.standalone.whole.CulverProcess.PASSWORD;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.model.LoginName;
+import io.culver.model.login.AppPassword;
+import io.culver.model.login.AppPassword.Access;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.CredentialsClient;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.AuthClient;
+import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.LookupClient;
+import io.culver.testkit.EarlierVersion;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An MTA's questions and restricted app passwords, with a mailbox node of commit 6afb5745. */
+@Tag("proof")
+@Timeout(900)
+class MixedSendersIT {
+    @TempDir private Path folder;
+
+    private final int port = CulverProcess.freePort();
+
+    @Test
+    void anEarlierNodeLetsNobodySendAndAddsNoRestrictedPassword() throws Exception {
+        Path data = folder.resolve("mailbox");
+        Path config =
+                Files.writeString(
+                        folder.resolve("culver.yml"),
+                        "culver: {store: memory, warm-up: false, data: \"%s\", mailbox: {port: %d, target: \"127.0.0.1:%2$d\"}, search: {target: \"127.0.0.1:%d\"}}"
+                                .formatted(data, port, CulverProcess.freePort()));
+        try (CulverProcess _ =
+                        CulverProcess.startIn(
+                                EarlierVersion.SECOND.checkout(),
+                                "serve",
+                                "--role=mailbox",
+                                "--config=" + config,
+                                "--account=" + ACCOUNT,
+                                "--password=" + PASSWORD);
+                CulverServer lmtp = startLmtp();
+                var mta = new AuthClient(lmtp.auth().orElseThrow(), 2);
+                var postfix = new LookupClient(lmtp.lookup().orElseThrow());
+                var administration = AdministrationClient.open(data)) {
+            assertTrue(
+                    mta.ask(AuthClient.plain(1, "192.0.2.1", ACCOUNT, PASSWORD))
+                            .contains("code=temp_fail"));
+            assertEquals("OK " + ACCOUNT, postfix.find("recipients", ACCOUNT));
+            assertTrue(postfix.find("senders", ACCOUNT).startsWith("TEMP "));
+            assertEquals("action=DUNNO", postfix.policy(ACCOUNT, "0"));
+
+            var credentials = new CredentialsClient(administration);
+            var terms =
+                    new AppPassword.Terms("printer", Optional.empty(), List.of(), Access.SEND_ONLY);
+            var refusal =
+                    assertThrows(
+                            StatusRuntimeException.class,
+                            () -> credentials.addAppPassword(new LoginName(ACCOUNT), terms));
+            assertEquals(Status.Code.UNIMPLEMENTED, refusal.getStatus().getCode());
+            assertEquals(List.of(), credentials.appPasswords(new LoginName(ACCOUNT)));
+        }
+    }
+
+    private CulverServer startLmtp() throws IOException {
+        return CulverServer.start(
+                Settings.of(
+                        Map.of(
+                                "culver.role",
+                                "lmtp",
+                                "culver.warm-up",
+                                false,
+                                "culver.data",
+                                folder.resolve("lmtp").toString(),
+                                "culver.mailbox.target",
+                                "127.0.0.1:" + port,
+                                "culver.lmtp.port",
+                                0,
+                                "culver.auth.enabled",
+                                true,
+                                "culver.auth.port",
+                                0,
+                                "culver.lookup.enabled",
+                                true,
+                                "culver.lookup.port",
+                                0)));
+    }
+}
