@@ -45,7 +45,8 @@ public final class AppPasswordText {
     public static Optional<Octets> digest(Secret password) {
         String text =
                 new String(password.reveal(), StandardCharsets.ISO_8859_1)
-                        .replaceAll("[- ]", "")
+                        .replace("-", "")
+                        .replace(" ", "")
                         .toLowerCase(Locale.ROOT);
         if (text.length() != LENGTH || text.chars().anyMatch(c -> ALPHABET.indexOf(c) < 0)) {
             return Optional.empty();

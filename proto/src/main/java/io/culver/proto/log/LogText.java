@@ -42,6 +42,18 @@ public final class LogText {
     /** The first characters of a text, with a question mark for each unsafe one. */
     public static String of(String text, int maxLength) {
         int length = Math.min(text.length(), maxLength);
-        return UNSAFE.matcher(text.substring(0, length)).replaceAll("?");
+        String shown = text.substring(0, length);
+        return isPlain(shown) ? shown : UNSAFE.matcher(shown).replaceAll("?");
+    }
+
+    /** Nearly all texts are; the pattern would take a twentieth of a login's time. */
+    private static boolean isPlain(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
+                return false;
+            }
+        }
+        return true;
     }
 }

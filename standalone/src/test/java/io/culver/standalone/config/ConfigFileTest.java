@@ -159,6 +159,15 @@ class ConfigFileTest {
     }
 
     @Test
+    void keysOfLoginsAndLookupsBind() throws IOException {
+        Path file = Files.writeString(folder.resolve("culver.yml"), ALL);
+        try (Settings settings = Settings.of(ConfigFile.read(file))) {
+            assertEquals(new AuthSettings(true, "au", 31, "as"), settings.auth());
+            assertEquals(new LookupSettings(true, "lo", 32, "ls"), settings.lookup());
+        }
+    }
+
+    @Test
     void defaultsOfDeliveryBind() {
         try (Settings settings = Settings.of(Map.of())) {
             assertEquals(
@@ -210,8 +219,6 @@ class ConfigFileTest {
                             "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
-            assertEquals(new AuthSettings(true, "au", 31, "as"), settings.auth());
-            assertEquals(new LookupSettings(true, "lo", 32, "ls"), settings.lookup());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
