@@ -22,6 +22,7 @@ import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MaildropsGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
 import io.culver.mailbox.grpc.OperationsGrpcService;
+import io.culver.mailbox.grpc.QuotasGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
@@ -136,6 +137,7 @@ final class MailParts {
                 new MailboxesGrpcService(owners, new AclIdentifiers(accountStore, threads), shared),
                 new FiltersGrpcService(owners, node.clock()),
                 new MaildropsGrpcService(owners, groups, uidls, streaming),
+                new QuotasGrpcService(owners, node.config().standardQuota()),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, threads));
     }
@@ -161,7 +163,7 @@ final class MailParts {
                                 restoreMail,
                                 uidls,
                                 globalScripts,
-node.expiry(owners),
+                                node.expiry(owners),
                                 dialogues,
                                 objects),
                         streaming),

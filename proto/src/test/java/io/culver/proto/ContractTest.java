@@ -13,6 +13,7 @@ import io.culver.proto.mailbox.v1.BeginAttemptRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.FollowRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
+import io.culver.proto.mailbox.v1.HasRoomRequest;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
@@ -69,6 +70,7 @@ class ContractTest {
                     KnownDialogueRules.getDescriptor().getFile(),
                     FollowRequest.getDescriptor().getFile(),
                     UidlsRequest.getDescriptor().getFile(),
+                    HasRoomRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),

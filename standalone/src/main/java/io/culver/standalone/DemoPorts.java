@@ -37,9 +37,11 @@ public final class DemoPorts {
                         "--pop3-port",
                         "--pop3-tls-port",
                         "--lmtp-port",
+                        "--auth-port",
+                        "--lookup-port",
                         "--sieve-port")) {
             String address =
-                    option.equals("--lmtp-port")
+                    option.matches("--(lmtp|auth|lookup)-port")
                             ? "127.0.0.1"
                             : options.getOrDefault("--address", "");
             String port = options.getOrDefault(option, "0");

@@ -116,7 +116,7 @@ public sealed interface Request {
      * CANNOT} if the mailbox has another UIDVALIDITY, as the UIDs may then be of other messages.
      */
     record RemoveMessages(MailboxId mailbox, UidValidity validity, UidSet uids)
-implements Request {}
+            implements Request {}
 
     /**
      * Expunges up to {@link ExpiryLimits#MESSAGES_AT_ONCE} messages that were saved before a time,

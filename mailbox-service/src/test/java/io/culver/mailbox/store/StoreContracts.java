@@ -136,10 +136,10 @@ public abstract class StoreContracts {
         @Override
         protected UidlPages pages() {
             return store().uidls();
-}
-}
+        }
+    }
 
-@Nested
+    @Nested
     class Positions extends LogPositionsContract {
         @Override
         protected LogPositions positions() {

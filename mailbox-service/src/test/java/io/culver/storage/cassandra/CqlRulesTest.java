@@ -113,7 +113,7 @@ class CqlRulesTest {
                         "shared_with",
                         "home",
                         "retention",
-"uidl",
+                        "uidl",
                         "expiry",
                         "log_position",
                         "schema_version"),

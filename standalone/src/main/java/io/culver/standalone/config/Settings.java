@@ -82,6 +82,8 @@ public final class Settings implements AutoCloseable {
                         Pop3Settings.class,
                         NameSettings.class,
                         LmtpSettings.class,
+                        AuthSettings.class,
+                        LookupSettings.class,
                         SieveSettings.class,
                         FilterSettings.class,
                         LoginSettings.class,
@@ -133,6 +135,14 @@ public final class Settings implements AutoCloseable {
 
     public FilterSettings filters() {
         return bound(FilterSettings.class);
+    }
+
+    public AuthSettings auth() {
+        return bound(AuthSettings.class);
+    }
+
+    public LookupSettings lookup() {
+        return bound(LookupSettings.class);
     }
 
     public SieveSettings sieve() {

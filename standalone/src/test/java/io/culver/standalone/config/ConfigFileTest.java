@@ -42,6 +42,8 @@ class ConfigFileTest {
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, spam-header: s, spam-score-max: 7.5, virus-header: v}
+              auth: {enabled: true, address: au, port: 31, socket: as}
+              lookup: {enabled: true, address: lo, port: 32, socket: ls}
               accounts: {default-domain: example.org}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
@@ -163,6 +165,15 @@ class ConfigFileTest {
     }
 
     @Test
+    void keysOfLoginsAndLookupsBind() throws IOException {
+        Path file = Files.writeString(folder.resolve("culver.yml"), ALL);
+        try (Settings settings = Settings.of(ConfigFile.read(file))) {
+            assertEquals(new AuthSettings(true, "au", 31, "as"), settings.auth());
+            assertEquals(new LookupSettings(true, "lo", 32, "ls"), settings.lookup());
+        }
+    }
+
+    @Test
     void defaultsOfDeliveryBind() {
         try (Settings settings = Settings.of(Map.of())) {
             assertEquals(
@@ -191,10 +202,10 @@ class ConfigFileTest {
                     "culver.names: the prefix INBOX. must end with the separator /",
                     assertThrows(ConfigurationException.class, settings.names()::form)
                             .getMessage());
-}
-}
+        }
+    }
 
-@Test
+    @Test
     void keysOfSpamAndExpiryReachTheirPlaces() throws IOException {
         try (Settings settings =
                 Settings.of(
