@@ -19,7 +19,6 @@ import io.culver.model.NewAccount.Credential;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
-import io.culver.model.login.Identity;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.HashSet;
@@ -252,12 +251,6 @@ public final class Accounts {
             throw new MailException(MailError.INVALID, "Too many accounts in one request");
         }
         return mail.existing(accounts);
-    }
-
-    /** Returns a user who has logged in. Fails as {@link MailLifecycle#requireReadable}. */
-    public Identity withReadableMail(Identity user) {
-        mail.requireReadable(user.account());
-        return user;
     }
 
     /** Visits all accounts, in no particular order and without loading them all at once. */

@@ -23,9 +23,6 @@ public interface MailLifecycle {
     /** With whom the account shares mailboxes; with nobody if it cannot be read. */
     Shares shares(AccountId account);
 
-    /** Fails with {@code UNAVAILABLE} while the account follows another server. */
-    void requireReadable(AccountId account);
-
     /** Refuses all requests for the account's mail, and keeps it. Can be repeated. */
     void close(AccountId account);
 

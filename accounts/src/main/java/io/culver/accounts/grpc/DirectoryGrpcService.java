@@ -120,11 +120,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         Instant began = clock.instant(); // a change of the password after this ends the session
         List<Octets> verified = new ArrayList<>(1);
         Identity identity =
-                logins.record(
-                        login,
-                        it ->
-                                accounts.withReadableMail(
-                                        authenticator.authenticate(it, verified::add)));
+                logins.record(login, it -> authenticator.authenticate(it, verified::add));
         String session = LogFacts.current().values().getOrDefault(LogFacts.SESSION, "");
         Octets token =
                 grants.issue(

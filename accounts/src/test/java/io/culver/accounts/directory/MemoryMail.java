@@ -43,9 +43,6 @@ final class MemoryMail implements MailLifecycle {
     }
 
     @Override
-    public void requireReadable(AccountId account) {}
-
-    @Override
     public void close(AccountId account) {
         open.remove(account);
     }

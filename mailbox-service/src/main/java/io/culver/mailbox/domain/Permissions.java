@@ -208,16 +208,7 @@ public final class Permissions {
                 requireTarget(it.target());
             }
             case Request.SetAcl it -> require(it.mailbox(), Right.ADMINISTER);
-            case Request.SetMetadata it -> {
-                MailboxName mailbox = it.mailbox().orElseThrow(Permissions::denied);
-                require(mailbox, Right.LOOKUP, Right.WRITE);
-                if (it.values().containsKey(AnnotationName.SHARED_SEEN)) {
-                    require(mailbox, Right.ADMINISTER);
-                }
-                if (!it.values().keySet().stream().allMatch(AnnotationName::isShared)) {
-                    throw denied();
-                }
-            }
+            case Request.SetMetadata it -> checkMetadata(it);
             case Request.Subscribe _,
                     Request.Unsubscribe _,
                     Request.RememberIds _,
@@ -227,6 +218,17 @@ public final class Permissions {
                     Request.ReserveEmailIds _,
                     Request.SetQuota _ ->
                     throw denied();
+        }
+    }
+
+    private void checkMetadata(Request.SetMetadata it) {
+        MailboxName mailbox = it.mailbox().orElseThrow(Permissions::denied);
+        require(mailbox, Right.LOOKUP, Right.WRITE);
+        if (it.values().containsKey(AnnotationName.SHARED_SEEN)) {
+            require(mailbox, Right.ADMINISTER);
+        }
+        if (!it.values().keySet().stream().allMatch(AnnotationName::isShared)) {
+            throw denied();
         }
     }
 

@@ -6,7 +6,6 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.AccountLog;
-import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -113,18 +112,6 @@ public final class AccountLogLifecycle implements MailLifecycle {
             return AclIdentifiers.shares(owners.owner(account).current());
         } catch (MailException _) {
             return Shares.NONE;
-        }
-    }
-
-    /** Damage is reported by the commands that meet it. */
-    @Override
-    public void requireReadable(AccountId account) {
-        try {
-            log.head(account).ifPresent(Head::requireReadable);
-        } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
         }
     }
 

@@ -245,9 +245,8 @@ class ConfigFileTest {
 
     @Test
     void everyKeyCanBeSet() throws IOException {
-        Path file = folder.resolve("culver.yml");
-        Files.writeString(file, ALL);
-        Map<String, Object> values = ConfigFile.read(file);
+        Map<String, Object> values =
+                ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL));
         assertEquals(ConfigFile.defaults().keySet(), values.keySet());
         try (Settings settings = Settings.of(values)) {
             assertEquals(
