@@ -14,6 +14,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.netty.handler.ssl.SslCompletionEvent;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -72,7 +73,9 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
         LimitHits hits = server.sessions().hits();
         this.handler = new InputHandler(server.sessions(), isImplicitTls, this);
         this.queue = new InputQueue(server.threads(), this::handle, this::whenIdle);
-        this.reading = new ReadControl(channel, queue);
+        this.reading =
+                new ReadControl(
+                        channel, queue, it -> handler.isReady(it, channel.bytesBeforeUnwritable()));
         this.decoder =
                 new FrameDecoder(
                         server.sessions().grammar(),
@@ -245,6 +248,12 @@ final class ImapConnection extends ChannelInboundHandlerAdapter
     private void trust() {
         server.unauthenticated().remove(this);
         decoder.trust();
+        if (server.sessions().grammar().dialect().isLineByLine()) {
+            // Responses to pipelined commands share packets. Not earlier, as STLS relies on its
+            // flush.
+            channel.pipeline()
+                    .addLast(new FlushConsolidationHandler(FrontendLimits.QUEUED_COMMANDS, true));
+        }
         timers.loggedIn();
         channel.pipeline().fireUserEventTriggered(Resume.READING);
     }

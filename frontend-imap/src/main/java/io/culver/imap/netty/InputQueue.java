@@ -1,6 +1,7 @@
 package io.culver.imap.netty;
 
 import io.culver.imap.session.Input;
+import io.culver.proto.log.LogFacts;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -37,6 +38,31 @@ final class InputQueue {
     synchronized void add(Input input) {
         queue.addLast(input);
         start();
+    }
+
+    /**
+     * Handles an input on the calling thread, if no other is before it and the condition holds.
+     * Returns whether it has.
+     *
+     * @param isReady whether it can be handled without waiting; may read the session
+     */
+    boolean handleNow(Input input, Predicate<Input> isReady) {
+        synchronized (this) {
+            if (!isSettled() || !isReady.test(input)) {
+                return false;
+            }
+            isRunning = true;
+        }
+        LogFacts before = LogFacts.current();
+        handler.accept(input);
+        before.apply();
+        synchronized (this) {
+            isRunning = false;
+            if (!queue.isEmpty()) {
+                start();
+            }
+        }
+        return true;
     }
 
     /** Adds the inputs at once: none is handled until all are queued. */

@@ -6,6 +6,7 @@ import io.netty.channel.Channel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 /**
  * Passes what a client sends to its {@link InputQueue}, and reads from the socket only while there
@@ -15,6 +16,7 @@ final class ReadControl {
 
     private final Channel channel;
     private final InputQueue queue;
+    private final Predicate<Input> isReady;
 
     /**
      * Inputs of the current read, which are enqueued together: a command must know whether one with
@@ -25,7 +27,12 @@ final class ReadControl {
     /** Whether the socket is not read because too many commands wait. */
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
-    ReadControl(Channel channel, InputQueue queue) {
+    /**
+     * @param isReady whether the event loop can answer an input itself, which saves two changes of
+     *     thread
+     */
+    ReadControl(Channel channel, InputQueue queue, Predicate<Input> isReady) {
+        this.isReady = isReady;
         this.channel = channel;
         this.queue = queue;
     }
@@ -35,8 +42,11 @@ final class ReadControl {
     }
 
     void enqueueArrived() {
-        queue.addAll(arrived);
+        List<Input> inputs = List.copyOf(arrived);
         arrived.clear();
+        if (inputs.size() != 1 || !queue.handleNow(inputs.getFirst(), isReady)) {
+            queue.addAll(inputs);
+        }
     }
 
     /** Enqueues what has arrived, and decides whether to read more. */

@@ -87,6 +87,11 @@ public final class Maildrop {
         return IntStream.range(0, messages.count()).filter(index -> !deleted.get(index));
     }
 
+    /** Whether the message with this number was read ahead, and has at most this size. */
+    boolean hasReady(int number, long sizeMax) {
+        return reader.has(number - 1) && messages.size(number - 1) <= sizeMax;
+    }
+
     long size(int index) {
         return messages.size(index);
     }

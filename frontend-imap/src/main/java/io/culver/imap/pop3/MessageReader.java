@@ -56,6 +56,11 @@ final class MessageReader {
         ahead.getFirst().forEach(out::write); // it stays, as RETR often follows TOP
     }
 
+    /** Whether {@link #read} needs no call for this message. */
+    boolean has(int index) {
+        return index >= first && index < first + ahead.size();
+    }
+
     private void readAhead() {
         List<ContentRange> ranges = new ArrayList<>();
         long octets = 0;

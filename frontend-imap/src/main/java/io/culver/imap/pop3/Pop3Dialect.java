@@ -5,18 +5,24 @@ import io.culver.imap.protocol.Dialect;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
 import io.culver.imap.protocol.ResponseCode;
+import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Status;
 import io.culver.imap.protocol.Untagged;
 import io.culver.imap.wire.ArgumentReader;
+import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.imap.wire.Sensitivity;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Commands have no tags, and responses begin with +OK or -ERR. RFC 1939 §3, RFC 2449 §8 */
 final class Pop3Dialect implements Dialect {
     /** The code of the OK that ends a response of several lines. */
     private static final ResponseCode END = out -> out.atom(".");
+
+    private static final Pattern RETR = Pattern.compile("RETR (\\d{1,9})");
 
     /** Sends a response of several lines; {@code lines} writes each with its CRLF. */
     static Reply multiLine(String text, Consumer<ResponseWriter> lines, Responder out) {
@@ -37,6 +43,18 @@ final class Pop3Dialect implements Dialect {
     @Override
     public boolean isLineByLine() {
         return true;
+    }
+
+    /** Dots can make a message half as long again; the rest is for the status line and buffers. */
+    @Override
+    public boolean isReady(Frame command, Session session, long room) {
+        Matcher retrieval = RETR.matcher(command.lines().getFirst().toString());
+        return retrieval.matches()
+                && session.attached(Maildrop.class)
+                        .filter(it ->
+                                it.hasReady(
+                                        Integer.parseInt(retrieval.group(1)), (room - 4096) / 2))
+                        .isPresent();
     }
 
     @Override

@@ -82,6 +82,11 @@ public interface Dialect {
         return false;
     }
 
+    /** Whether the response to a command is in memory, and has at most this many octets. */
+    default boolean isReady(Frame command, Session session, long room) {
+        return false;
+    }
+
     /** Whether a message follows this first line of a response, up to a line with one dot. */
     default boolean beginsMessage(String response, String command) {
         return false;

@@ -55,6 +55,12 @@ public final class InputHandler {
         return session.isLoggedIn();
     }
 
+    /** Whether {@link #on} will wait for nothing, if this many octets can be written at once. */
+    public boolean isReady(Input input, long room) {
+        return input instanceof Input.Line line
+                && session.grammar().dialect().isReady(line.frame(), session, room);
+    }
+
     public void on(Input input) {
         if (ending.hasEnded()) {
             return;
