@@ -68,6 +68,10 @@ final class BucketServer implements AutoCloseable {
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
+    int port() {
+        return server.frontend().orElseThrow().address().orElseThrow().getPort();
+    }
+
     ImapClient inbox() {
         return inbox(server);
     }

@@ -35,7 +35,7 @@ final class Commands {
     static CulverServer serve(Path data, Map<String, Object> more) throws IOException {
         Map<String, Object> settings = new HashMap<>(more);
         settings.put("culver.accounts.default-domain", "example.org");
-        settings.put("culver.store", "embedded");
+        settings.putIfAbsent("culver.store", "embedded");
         settings.put("culver.data", data.toString());
         settings.put("culver.imap.port", 0);
         settings.put("culver.imap.insecure-plaintext-login", true);

@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,45 +23,52 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Two accounts in one server: {@code there} has mail, and {@code here} is to become equal to it.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class KeepUidsFixture {
     static final String HERE = "here";
     static final String THERE = "there";
     static final int MESSAGES = 18;
 
     @TempDir static Path data;
-    static CulverServer server;
+    CulverServer server;
 
     ImapClient there;
     RewritingProxy proxy;
 
     @BeforeAll
-    static void serve() throws IOException {
-        server =
-                Commands.serve(
-                        data,
-                        Map.of(
-                                "culver.pop3.enabled",
-                                true,
-                                "culver.pop3.port",
-                                0,
-                                "culver.lmtp.enabled",
-                                true,
-                                "culver.lmtp.port",
-                                0,
-                                "culver.sieve.enabled",
-                                true,
-                                "culver.sieve.port",
-                                0));
+    void serve() throws IOException {
+        Map<String, Object> settings = new HashMap<>(store());
+        settings.putAll(
+                Map.of(
+                        "culver.pop3.enabled",
+                        true,
+                        "culver.pop3.port",
+                        0,
+                        "culver.lmtp.enabled",
+                        true,
+                        "culver.lmtp.port",
+                        0,
+                        "culver.sieve.enabled",
+                        true,
+                        "culver.sieve.port",
+                        0));
+        server = Commands.serve(data, settings);
         add("bob");
     }
 
+    /** The settings of a store other than the embedded one. */
+    Map<String, Object> store() {
+        return Map.of();
+    }
+
     @AfterAll
-    static void stopServing() {
+    void stopServing() {
         server.close();
     }
 
@@ -81,7 +89,7 @@ abstract class KeepUidsFixture {
         culver(0, "account", "delete", HERE);
     }
 
-    static InetSocketAddress address() {
+    InetSocketAddress address() {
         return server.frontend().orElseThrow().address().orElseThrow();
     }
 
@@ -157,7 +165,7 @@ abstract class KeepUidsFixture {
         assertTrue(output.contains(expected), output);
     }
 
-    static void assertFollows() {
+    void assertFollows() {
         try (ImapClient client = ImapClient.connect(address())) {
             var _ = client.read();
             assertHas("NO [UNAVAILABLE]", client.login(HERE, Commands.PASSWORD).toString());
@@ -165,7 +173,7 @@ abstract class KeepUidsFixture {
     }
 
     /** Opens the account, and compares it with its source. */
-    static void assertOpensAs(ImapClient source) {
+    void assertOpensAs(ImapClient source) {
         assertHas("opened", open(0));
         try (ImapClient here = Commands.logIn(server, HERE)) {
             assertEquals(String.join("\n", view(source)), String.join("\n", view(here)));

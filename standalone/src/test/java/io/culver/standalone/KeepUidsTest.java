@@ -68,7 +68,7 @@ class KeepUidsTest extends KeepUidsFixture {
         }
     }
 
-    private static String deliver() throws IOException {
+    private String deliver() throws IOException {
         try (var client = new LmtpClient(server.lmtp().orElseThrow().address())) {
             client.greet();
             return client.deliver(HERE + "@example.org", message("delivered"));

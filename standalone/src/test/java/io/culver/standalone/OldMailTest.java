@@ -70,6 +70,31 @@ class OldMailTest {
     }
 
     @Test
+    void importedMailMovesWhenItsAccountIsOpen() throws IOException {
+        try (BucketServer server = serve(Map.of())) {
+            server.fill(FEW);
+            server.run("account add bob --password=x");
+            Commands.run(
+                    0,
+                    "import",
+                    "--keep-uids",
+                    "--data=" + data(),
+                    "--from=imap://127.0.0.1:" + server.port(),
+                    "--insecure-plaintext",
+                    "--user=ada",
+                    "--account=bob",
+                    "--password=" + Commands.PASSWORD);
+            String three = "done: 3 messages written, 3 read back, 3 deleted from the store";
+
+            assertEquals(three, server.run("objects move").getLast());
+            server.run("objects status");
+            server.run("account open bob");
+            assertEquals(three, server.run("objects move").getLast());
+            server.run("account verify bob");
+        }
+    }
+
+    @Test
     void onlyBodiesNeedTheBucket() throws IOException {
         try (BucketServer server = serve(Map.of())) {
             server.fill(FEW);

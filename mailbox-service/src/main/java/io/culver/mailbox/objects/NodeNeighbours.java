@@ -39,7 +39,14 @@ public record NodeNeighbours(
 
     @Override
     public Survey survey(AccountId account) {
-        return Survey.of(owners.peek(account));
+        try {
+            return Survey.of(owners.peek(account));
+        } catch (MailException failure) {
+            if (failure.error() == MailError.UNAVAILABLE && owners.isFollowing(account)) {
+                throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account is not open yet");
+            }
+            throw failure;
+        }
     }
 
     @Override

@@ -313,6 +313,11 @@ public final class AccountOwners implements AutoCloseable {
                         follows ? Head.Status.FOLLOWING : Head.Status.OPEN);
     }
 
+    /** Whether the account follows another server. */
+    public boolean isFollowing(AccountId account) {
+        return environment.log().head(account).filter(Head::isFollowing).isPresent();
+    }
+
     /** Replaces the state of an account as a whole. */
     public WholeState wholeState(AccountId account) {
         return new WholeState(account, environment, () -> owners.remove(account));

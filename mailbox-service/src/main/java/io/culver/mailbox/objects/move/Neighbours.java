@@ -7,7 +7,7 @@ import java.util.UUID;
 
 /** What moving needs of the rest of the service. */
 public interface Neighbours {
-    /** Fails with {@code NO_SUCH_ACCOUNT} if the account is deleted. */
+    /** Fails with {@code NO_SUCH_ACCOUNT} if the account is deleted, or follows another server. */
     Survey survey(AccountId account);
 
     /**
