@@ -393,6 +393,8 @@ class SharingTest {
                 case "account_id" -> message.setField(field, account);
                 case "op_id" -> message.setField(field, RunningService.newOp());
                 case "mailbox_id" -> message.setField(field, inbox);
+                case "uid_validity" ->
+                        message.setField(field, running.open("INBOX").getStatus().getUidValidity());
                 case "mailbox_ids" -> message.addRepeatedField(field, inbox);
                 case "name" ->
                         message.setField(

@@ -48,7 +48,8 @@ class RemoteConnectionTest {
                                 Optional.of(
                                         Octets.copyOf(
                                                 "Subject: (\r\n"
-                                                        .getBytes(StandardCharsets.US_ASCII))))),
+                                                        .getBytes(StandardCharsets.US_ASCII))),
+                                new RemoteMessage.Numbers(2, 0, Optional.empty()))),
                 messages);
         assertEquals(List.of("\\Odd"), invalidFlags);
     }
