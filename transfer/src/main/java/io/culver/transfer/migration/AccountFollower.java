@@ -9,11 +9,8 @@ import io.culver.model.Uidls;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.UserScripts;
-import io.culver.proto.AnnotationCodec;
-import io.culver.proto.NumberCodec;
-import io.culver.proto.UidlsCodec;
-import io.culver.proto.mailbox.v1.FollowRequest;
-import io.culver.proto.mailbox.v1.FollowResponse;
+import io.culver.transfer.grpc.FollowCall;
+import io.culver.transfer.grpc.FollowedAccount;
 import io.grpc.Channel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +66,7 @@ final class AccountFollower implements MigrationListener {
      * @param opens whether it only compares, and opens the account if it is equal
      * @throws IOException if the account cannot be read there; then nothing is changed here
      */
-    FollowResponse.Result run(Channel service, boolean opens) throws IOException {
+    FollowCall.Result run(Channel service, boolean opens) throws IOException {
         try (var remote = new RemoteMail(source.imapServer(), account.there(), FIRST_PAUSE, this);
                 var call = new FollowCall(service)) {
             SourceLayout layout =
@@ -78,28 +75,20 @@ final class AccountFollower implements MigrationListener {
                         return SourceLayout.read(
                                 it, account.there().user(), source.without(), this);
                     });
-            var beginning = layout.beginning().toBuilder().setOpens(opens);
-            scripts()
-                    .ifPresent(it ->
-                            beginning
-                                    .setHasScripts(true)
-                                    .addAllAnnotations(AnnotationCodec.encodeChanges(it)));
-            // A folder that cannot be read now must not count as deleted.
-            var end = FollowRequest.End.newBuilder().setInterrupted(layout.isIncomplete());
-            FollowResponse begun = call.begin(account.here(), beginning.build());
+            FollowCall.Begun begun = call.begin(account.here(), layout.account(), scripts(), opens);
+            Optional<Uidls> uidls = Optional.empty();
             try {
-                for (int position : begun.getFoldersList()) {
+                for (int position : begun.folders()) {
                     copy(remote, call, position, layout);
                 }
-                uidls(remote, layout, UidlsCodec.decode(begun.getUidls()))
-                        .map(UidlsCodec::encode)
-                        .ifPresent(end::setUidls);
+                uidls = uidls(remote, layout, begun.uidls());
             } catch (IOException e) {
                 failure = Optional.of(String.valueOf(e.getMessage()));
-                end.setInterrupted(true);
             }
-            FollowResponse.Result result = call.end(end.setIncomplete(leftOut > 0).build());
-            for (String problem : result.getProblemsList()) {
+            // A folder that cannot be read now must not count as deleted.
+            boolean isInterrupted = layout.isIncomplete() || failure.isPresent();
+            FollowCall.Result result = call.end(leftOut > 0, isInterrupted, uidls);
+            for (String problem : result.problems()) {
                 leftOut++;
                 listener.note(opens ? "differs" : "left out", problem);
             }
@@ -110,14 +99,14 @@ final class AccountFollower implements MigrationListener {
     private void copy(RemoteMail remote, FollowCall call, int position, SourceLayout layout)
             throws IOException {
         String name = layout.names().get(position);
-        FollowRequest.Folder folder = layout.beginning().getFolders(position);
-        long validity = Integer.toUnsignedLong(folder.getUidValidity());
+        FollowedAccount.Folder folder = layout.account().folders().get(position);
+        long validity = folder.validity().value();
         long before = leftOut;
         List<RemoteMessage> messages;
         Set<String> flags = new TreeSet<>();
         try {
             messages =
-                    folder.getMessages() == 0
+                    folder.messages() == 0
                             ? List.of()
                             : remote.requestWithRetries(it -> list(it, name, folder, flags::add));
         } catch (ServerRefusedException e) {
@@ -125,7 +114,7 @@ final class AccountFollower implements MigrationListener {
             return;
         }
         flags.forEach(it -> leftOut(name + ", the flag " + it, "it cannot be stored"));
-        UidSet uids = call.list(position, messages);
+        UidSet uids = call.list(position, messages.stream().map(AccountFollower::listed).toList());
         List<RemoteMessage> wanted =
                 messages.stream().filter(it -> uids.contains(it.uid())).toList();
         found(wanted.stream().mapToLong(RemoteMessage::size).sum());
@@ -149,6 +138,16 @@ final class AccountFollower implements MigrationListener {
         call.endFolder(false, leftOut > before);
     }
 
+    private static FollowedAccount.Listed listed(RemoteMessage it) {
+        return new FollowedAccount.Listed(
+                it.uid(),
+                it.size(),
+                it.date(),
+                it.flags(),
+                it.numbers().modSeq(),
+                it.numbers().saved());
+    }
+
     private static String reason(ServerRefusedException e) {
         return e instanceof MessageFetch.ChangedException
                 ? "it was deleted or got a new UIDVALIDITY during the copy"
@@ -158,15 +157,15 @@ final class AccountFollower implements MigrationListener {
     private static List<RemoteMessage> list(
             RemoteConnection connection,
             String name,
-            FollowRequest.Folder folder,
+            FollowedAccount.Folder folder,
             Consumer<String> invalidFlags)
             throws IOException {
-        if (connection.examine(name) != Integer.toUnsignedLong(folder.getUidValidity())) {
+        if (connection.examine(name) != folder.validity().value()) {
             throw new MessageFetch.ChangedException();
         }
         String items =
                 "(UID FLAGS INTERNALDATE RFC822.SIZE"
-                        + (folder.getHighestModSeq() > 0 ? " MODSEQ" : "")
+                        + (folder.highest() > 0 ? " MODSEQ" : "")
                         + (connection.hasCapability("SAVEDATE") ? " SAVEDATE)" : ")");
         List<RemoteMessage> all = new ArrayList<>();
         connection.fetch(ALL, items, all::add, invalidFlags);
@@ -184,10 +183,8 @@ final class AccountFollower implements MigrationListener {
 
     private Optional<Uidls> uidls(RemoteMail remote, SourceLayout layout, Uidls stored) {
         Optional<RemoteServer> server = source.pop3Server();
-        Optional<FollowRequest.Folder> inbox =
-                layout.beginning().getFoldersList().stream()
-                        .filter(it -> it.getName().equals("INBOX"))
-                        .findFirst();
+        Optional<FollowedAccount.Folder> inbox =
+                layout.account().folders().stream().filter(it -> it.name().isInbox()).findFirst();
         try {
             return server.isEmpty() || inbox.isEmpty()
                     ? Optional.empty()
@@ -196,7 +193,7 @@ final class AccountFollower implements MigrationListener {
                                     .read(
                                             server.get(),
                                             account.there(),
-                                            NumberCodec.uidValidity(inbox.get().getUidValidity()),
+                                            inbox.get().validity(),
                                             stored));
         } catch (IOException e) {
             leftOut("the UIDLs of " + source.pop3(), String.valueOf(e.getMessage()));

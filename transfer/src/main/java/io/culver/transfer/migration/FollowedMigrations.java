@@ -6,13 +6,9 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.MailboxStatus;
 import io.culver.model.sieve.ScriptLanguage;
-import io.culver.proto.MailboxCodec;
-import io.culver.proto.client.ServiceCalls;
-import io.culver.proto.mailbox.v1.FollowRequest;
-import io.culver.proto.mailbox.v1.FollowResponse;
-import io.culver.proto.mailbox.v1.FollowingGrpc;
-import io.culver.proto.mailbox.v1.OpenAccountRequest;
 import io.culver.transfer.InvalidInputException;
+import io.culver.transfer.grpc.FollowCall;
+import io.culver.transfer.grpc.FollowedAccount;
 import io.culver.transfer.grpc.ServiceConnection;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +19,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -79,8 +74,11 @@ public final class FollowedMigrations {
                 try (var call = new FollowCall(client.channel())) {
                     var _ =
                             call.begin(
-                                    account.here(), FollowRequest.Beginning.getDefaultInstance());
-                    var _ = call.end(FollowRequest.End.newBuilder().setInterrupted(true).build());
+                                    account.here(),
+                                    FollowedAccount.UNKNOWN,
+                                    Optional.empty(),
+                                    false);
+                    var _ = call.end(false, true, Optional.empty());
                 }
                 source.record(directory, account);
             }
@@ -96,7 +94,7 @@ public final class FollowedMigrations {
 
     private boolean follow(FollowSource source, Migrations.Account account) {
         var follower = new AccountFollower(source, account, language, listener.listenTo(account));
-        FollowResponse.Result result = FollowResponse.Result.getDefaultInstance();
+        FollowCall.Result result = FollowCall.Result.NOTHING;
         Optional<String> failure;
         try {
             Path directory = Migrations.directory(records, client.findAccount(account.here()));
@@ -109,11 +107,11 @@ public final class FollowedMigrations {
         listener.ended(
                 account,
                 new AccountMigration.Report(
-                        result.getAdded(),
-                        result.getOctets(),
-                        result.getKnown(),
-                        result.getChanged(),
-                        result.getRemoved(),
+                        result.added(),
+                        result.octets(),
+                        result.known(),
+                        result.changed(),
+                        result.removed(),
                         follower.leftOut()),
                 failure);
         return failure.isEmpty() && follower.leftOut() == 0;
@@ -154,15 +152,12 @@ public final class FollowedMigrations {
                 account -> {
                     try {
                         AccountId id = client.findAccount(account);
-                        List<FollowResponse.Opened> opened =
-                                isUnchecked ? openAsItIs(account) : openIfEqual(account, id);
+                        Map<MailboxName, MailboxStatus> opened =
+                                isUnchecked
+                                        ? FollowCall.open(client.channel(), account)
+                                        : openIfEqual(account, id);
                         Migrations.deleteRecords(records, id);
-                        Map<MailboxName, MailboxStatus> mailboxes = new TreeMap<>();
-                        opened.forEach(it ->
-                                mailboxes.put(
-                                        new MailboxName(it.getName()),
-                                        MailboxCodec.decode(it.getStatus())));
-                        out.opened(account, mailboxes);
+                        out.opened(account, opened);
                         return true;
                     } catch (IOException | RuntimeException e) {
                         out.refused(account, reason(account, e));
@@ -171,16 +166,7 @@ public final class FollowedMigrations {
                 });
     }
 
-    private List<FollowResponse.Opened> openAsItIs(LoginName account) {
-        var request = OpenAccountRequest.newBuilder().setLogin(account.value()).build();
-        return ServiceCalls.change(() ->
-                        FollowingGrpc.newBlockingStub(client.channel())
-                                .withDeadlineAfter(ServiceCalls.UPLOAD)
-                                .openAccount(request))
-                .getOpenedList();
-    }
-
-    private List<FollowResponse.Opened> openIfEqual(LoginName name, AccountId id)
+    private Map<MailboxName, MailboxStatus> openIfEqual(LoginName name, AccountId id)
             throws IOException {
         FollowSource.Recorded recorded =
                 FollowSource.read(Migrations.directory(records, id))
@@ -191,7 +177,7 @@ public final class FollowedMigrations {
         var follower =
                 new AccountFollower(
                         recorded.source(), account, language, listener.listenTo(account));
-        List<FollowResponse.Opened> opened = follower.run(client.channel(), true).getOpenedList();
+        Map<MailboxName, MailboxStatus> opened = follower.run(client.channel(), true).opened();
         if (opened.isEmpty()) {
             throw new InvalidInputException(
                     follower.failure()

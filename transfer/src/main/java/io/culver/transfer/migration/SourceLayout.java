@@ -8,15 +8,14 @@ import io.culver.model.QuotaSetting;
 import io.culver.model.Rights;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
-import io.culver.proto.AnnotationCodec;
-import io.culver.proto.MailboxCodec;
-import io.culver.proto.QuotaCodec;
-import io.culver.proto.mailbox.v1.FollowRequest;
+import io.culver.model.UidValidity;
+import io.culver.transfer.grpc.FollowedAccount;
 import jakarta.mail.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,11 +29,10 @@ import org.eclipse.angus.mail.imap.protocol.Status;
 /**
  * What an account has at another server, apart from its messages.
  *
- * @param names those of the folders there, in the order of the beginning
- * @param beginning without the scripts
+ * @param names those of the folders there, in the order of the account
  * @param isIncomplete whether the server has refused a folder
  */
-record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boolean isIncomplete) {
+record SourceLayout(List<String> names, FollowedAccount account, boolean isIncomplete) {
     private static final String INBOX = "INBOX";
 
     /** Reads it; a folder that cannot be taken over is left out. */
@@ -60,10 +58,7 @@ record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boole
                                         it.name, "would have the same name as " + other.name));
             }
         }
-        var beginning =
-                FollowRequest.Beginning.newBuilder()
-                        .addAllAnnotations(AnnotationCodec.encodeChanges(form.annotations()))
-                        .addAllQuota(QuotaCodec.encode(quota(connection)));
+        List<FollowedAccount.Folder> found = new ArrayList<>();
         List<String> names = new ArrayList<>();
         Set<SpecialUse> uses = new HashSet<>();
         for (Map.Entry<MailboxName, ListInfo> it : folders.entrySet()) {
@@ -75,21 +70,25 @@ record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boole
                 use = Optional.empty();
             }
             try {
-                beginning.addFolders(
-                        status(connection, name)
-                                .setName(it.getKey().value())
-                                .setUse(MailboxCodec.encode(use))
-                                .addAllRights(rights(connection, name, user, listener)));
+                found.add(
+                        folder(
+                                connection.status(name),
+                                it.getKey(),
+                                use,
+                                rights(connection, name, user, listener)));
                 names.add(name);
             } catch (ServerRefusedException e) {
                 listener.leftOut(name, "the server refuses: " + e.getMessage());
             }
         }
+        List<MailboxName> subscriptions = new ArrayList<>();
         for (String name : new TreeSet<>(RemoteFolders.subscribed(connection, listed))) {
-            subscription(name, namespace, form, listener)
-                    .ifPresent(it -> beginning.addSubscriptions(it.value()));
+            subscription(name, namespace, form, listener).ifPresent(subscriptions::add);
         }
-        return new SourceLayout(names, beginning.build(), names.size() < folders.size());
+        return new SourceLayout(
+                names,
+                new FollowedAccount(found, subscriptions, quota(connection), form.annotations()),
+                names.size() < folders.size());
     }
 
     private static NameForm form(
@@ -143,27 +142,30 @@ record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boole
         }
     }
 
-    private static FollowRequest.Folder.Builder status(RemoteConnection connection, String name)
-            throws IOException {
-        Status status = connection.status(name);
+    private static FollowedAccount.Folder folder(
+            Status status, MailboxName name, Optional<SpecialUse> use, Map<String, Rights> rights)
+            throws ServerRefusedException {
         if (status.uidvalidity < 1
                 || status.uidvalidity > Uid.MAX
                 || status.uidnext > Uid.MAX
                 || status.total < 0) {
             throw new ServerRefusedException("it reports an invalid status");
         }
-        return FollowRequest.Folder.newBuilder()
-                .setUidValidity((int) status.uidvalidity)
-                .setUidNext((int) Math.max(0, status.uidnext))
-                .setHighestModSeq(Math.max(0, status.getItem("HIGHESTMODSEQ")))
-                .setMessages(status.total);
+        return new FollowedAccount.Folder(
+                name,
+                new UidValidity(status.uidvalidity),
+                Math.max(0, status.uidnext),
+                Math.max(0, status.getItem("HIGHESTMODSEQ")),
+                status.total,
+                use,
+                rights);
     }
 
     /** Leaves out the owner, and those who may only post: Cyrus gives that right to anyone. */
-    private static List<FollowRequest.Rights> rights(
+    private static Map<String, Rights> rights(
             RemoteConnection connection, String folder, String user, MigrationListener listener)
             throws IOException {
-        List<FollowRequest.Rights> all = new ArrayList<>();
+        Map<String, Rights> all = new LinkedHashMap<>();
         for (ACL it : connection.acl(folder)) {
             String sign = it.getName().startsWith("-") ? "-" : "";
             String who =
@@ -174,11 +176,7 @@ record SourceLayout(List<String> names, FollowRequest.Beginning beginning, boole
             String letters = it.getRights().toString().replaceAll("[^lrswipkxteacd]", "");
             if (!who.equals("owner") && !who.equalsIgnoreCase(user) && !letters.matches("p?")) {
                 try {
-                    all.add(
-                            FollowRequest.Rights.newBuilder()
-                                    .setIdentifier(sign + new LoginName(who).value())
-                                    .setRights(Rights.parse(letters).toString())
-                                    .build());
+                    all.put(sign + new LoginName(who).value(), Rights.parse(letters));
                 } catch (IllegalArgumentException e) {
                     listener.leftOut(
                             folder + ", the rights of " + who, String.valueOf(e.getMessage()));
