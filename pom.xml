@@ -30,6 +30,8 @@
     <module>frontend-imap</module>
     <module>frontend-lmtp</module>
     <module>transfer</module>
+    <module>operations</module>
+    <module>frontend-http</module>
     <module>standalone</module>
     <module>perf</module>
     <module>faults</module>
@@ -153,6 +155,16 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-transfer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-frontend-http</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -102,6 +102,14 @@
       <artifactId>culver-transfer</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
+      <artifactId>culver-frontend-http</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>

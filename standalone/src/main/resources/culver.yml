@@ -48,6 +48,8 @@ culver:
     # connections divided by the rate: 200 for 10,000.
     drain-seconds: 10
 
+  http:
+    private-targets: ""
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,
     # logins and limits.

@@ -66,6 +66,7 @@ public final class AccountService implements AutoCloseable {
     private final Throttle throttle;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
+    private final List<Object> parts;
     private final List<BindableService> forNodes;
     private final List<BindableService> forOperators;
 
@@ -117,6 +118,26 @@ public final class AccountService implements AutoCloseable {
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, forms, identities, authenticator));
+        parts =
+                List.of(
+                        store,
+                        store.directory(),
+                        store.registry(),
+                        forms,
+                        passwords,
+                        accounts,
+                        accounts.groups(),
+                        grants,
+                        revoked,
+                        node.sessions(),
+                        credentials,
+                        appPasswords,
+                        secondFactors,
+                        actingUsers,
+                        throttle,
+                        node.otherNodes(),
+                        authenticator,
+                        logins);
         forOperators =
                 List.of(
                         new SessionAdministrationGrpcService(
@@ -134,7 +155,8 @@ public final class AccountService implements AutoCloseable {
                 new SealedCredentials(plain.credentials(), keys),
                 plain.logins(),
                 plain.grants(),
-                new SharedWithAnyone(plain.sharing(), clock));
+                new SharedWithAnyone(plain.sharing(), clock),
+                plain.registry());
     }
 
     private BindableService directory(
@@ -216,6 +238,11 @@ public final class AccountService implements AutoCloseable {
 
     public RevokedLogins revokedLogins() {
         return revoked;
+    }
+
+    /** The objects that operations work on. */
+    public List<Object> parts() {
+        return parts;
     }
 
     /** The gRPC services for front ends and other nodes. The caller checks who calls them. */

@@ -78,10 +78,14 @@ final class GuardedServices {
 
     private Stream<ServerServiceDefinition> guarded(
             Stream<BindableService> unguarded, TokenInterceptor gate) {
-        return unguarded
-                .map(service ->
-                        ServerInterceptors.intercept(service, OriginInterceptor.OF_OPERATORS))
-                .map(service -> ServerInterceptors.intercept(service, interceptors))
-                .map(service -> ServerInterceptors.intercept(service, gate));
+        return unguarded.map(
+                it -> ServerInterceptors.intercept(asOperators(it.bindService()), gate));
+    }
+
+    /** The service with errors and metrics. Its changes are recorded as those of an operator. */
+    ServerServiceDefinition asOperators(ServerServiceDefinition service) {
+        return ServerInterceptors.intercept(
+                ServerInterceptors.intercept(service, OriginInterceptor.OF_OPERATORS),
+                interceptors);
     }
 }

@@ -3,7 +3,6 @@ package io.culver.mailbox;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
-import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.contents.ActiveFilter;
 import io.culver.mailbox.contents.AppendMessages;
@@ -21,7 +20,6 @@ import io.culver.mailbox.grpc.FollowingGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
 import io.culver.mailbox.grpc.MaildropsGrpcService;
 import io.culver.mailbox.grpc.MessagesGrpcService;
-import io.culver.mailbox.grpc.OperationsGrpcService;
 import io.culver.mailbox.grpc.QuotasGrpcService;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
@@ -29,7 +27,6 @@ import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.objects.NodeNeighbours;
 import io.culver.mailbox.objects.ObjectCommands;
-import io.culver.mailbox.operation.api.Services;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.OrderMessages;
@@ -43,7 +40,6 @@ import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.upkeep.VerifyAccount;
-import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.DataSize;
@@ -52,6 +48,7 @@ import io.grpc.BindableService;
 import io.grpc.Context;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -64,7 +61,9 @@ final class MailParts {
     private final Accounts accounts;
     private final AccountStore accountStore;
     private final Groups groups;
-    private final RevokedLogins revokedLogins;
+    private final MailSettings settings;
+    private final RestoreMail restoreMail;
+    private final FollowedAccounts followed;
     private final ExecutorService threads;
     private final Streaming streaming;
     private final NewMailNotices notices;
@@ -86,7 +85,6 @@ final class MailParts {
         accounts = accountService.accounts();
         accountStore = accountService.store();
         groups = accounts.groups();
-        revokedLogins = accountService.revokedLogins();
         threads = node.threads().calls();
         streaming = new Streaming(threads);
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
@@ -95,6 +93,17 @@ final class MailParts {
         globalScripts =
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
+        settings = new MailSettings(accounts, owners, uidls, node.random());
+        restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
+        followed =
+                new FollowedAccounts(
+                        owners,
+                        messages.append(),
+                        store.messages(),
+                        uidls,
+                        accountStore.sharing(),
+                        notices,
+                        node.clock());
         objects =
                 node.objects()
                         .map(it ->
@@ -151,22 +160,28 @@ final class MailParts {
         return until;
     }
 
-    List<BindableService> forOperators(DialogueFollowers dialogues) {
-        var settings = new MailSettings(accounts, owners, uidls, node.random());
-        var restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
-        return List.of(
-                new OperationsGrpcService(
-                        new Services(
-                                accounts,
+    /** The objects that operations work on. */
+    List<Object> parts() {
+        var parts =
+                new ArrayList<Object>(
+                        List.of(
+                                store,
+                                owners,
                                 settings,
-                                revokedLogins,
                                 restoreMail,
                                 uidls,
                                 globalScripts,
-                                node.expiry(owners),
-                                dialogues,
-                                objects),
-                        streaming),
+                                notices,
+                                damages,
+                                streaming,
+                                messages,
+                                followed));
+        objects.ifPresent(parts::add);
+        return parts;
+    }
+
+    List<BindableService> forOperators() {
+        return List.of(
                 new AdministrationGrpcService(
                         accounts,
                         settings,
@@ -177,16 +192,7 @@ final class MailParts {
                         streaming,
                         threads),
                 new FollowingGrpcService(
-                        accounts.names(),
-                        new FollowedAccounts(
-                                owners,
-                                messages.append(),
-                                store.messages(),
-                                uidls,
-                                accountStore.sharing(),
-                                notices,
-                                node.clock()),
-                        new AclIdentifiers(accountStore, threads)),
+                        accounts.names(), followed, new AclIdentifiers(accountStore, threads)),
                 new AccountMovesGrpcService(
                         accounts.names(),
                         owners,

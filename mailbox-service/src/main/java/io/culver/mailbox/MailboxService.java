@@ -68,6 +68,7 @@ public final class MailboxService implements AutoCloseable {
     private final AccountService accounts;
     private final Function<Nodes, BindableService> searchAdministration;
     private final GuardedServices services;
+    private final List<Object> parts = new ArrayList<>();
 
     /**
      * Creates the service. No account is loaded yet.
@@ -134,8 +135,22 @@ public final class MailboxService implements AutoCloseable {
         forNodes.add(sweeping(config));
         forNodes.add(new DialoguesGrpcService(dialogues));
         forNodes.add(new IndexesGrpcService(indexCopies, streaming));
-        var forOperators = new ArrayList<>(mail.forOperators(dialogues));
+        var forOperators = new ArrayList<>(mail.forOperators());
         forOperators.addAll(accounts.forOperators());
+        parts.addAll(accounts.parts());
+        parts.addAll(mail.parts());
+        parts.addAll(
+                List.of(
+                        config,
+                        peers,
+                        expiry,
+                        dialogues,
+                        watches,
+                        workload,
+                        clock,
+                        random,
+                        meters,
+                        threads.calls()));
         searchAdministration =
                 nodes ->
                         new SearchAdministrationGrpcService(
@@ -267,6 +282,16 @@ public final class MailboxService implements AutoCloseable {
     public List<ServerServiceDefinition> administrationServices(
             AdministrationToken token, Nodes search) {
         return services.forOperators(token, List.of(searchAdministration.apply(search)));
+    }
+
+    /** The objects that operations work on. */
+    public List<Object> parts() {
+        return List.copyOf(parts);
+    }
+
+    /** Gives a service that checks its callers itself the errors and metrics of the others. */
+    public ServerServiceDefinition serving(ServerServiceDefinition operations) {
+        return services.asOperators(operations);
     }
 
     /** The accounts that other nodes take over from this one. To be called once. */

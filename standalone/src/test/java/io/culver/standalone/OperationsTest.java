@@ -7,40 +7,34 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.operation.AddToGroup;
-import io.culver.mailbox.operation.ChangeAlias;
-import io.culver.mailbox.operation.DisableAccount;
-import io.culver.mailbox.operation.EnableAccount;
-import io.culver.mailbox.operation.EndSessions;
-import io.culver.mailbox.operation.ListGroups;
-import io.culver.mailbox.operation.Operations;
-import io.culver.mailbox.operation.RemoveFromGroup;
-import io.culver.mailbox.operation.RenameAccount;
-import io.culver.mailbox.operation.RestoreMailboxes;
-import io.culver.mailbox.operation.UndeleteAccount;
-import io.culver.mailbox.operation.UndeleteMessages;
-import io.culver.mailbox.operation.api.AccountOrSession;
-import io.culver.mailbox.operation.api.OperationType;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.operations.Operations;
+import io.culver.operations.account.ChangeAlias;
+import io.culver.operations.account.DisableAccount;
+import io.culver.operations.account.EnableAccount;
+import io.culver.operations.account.RenameAccount;
+import io.culver.operations.account.UndeleteAccount;
+import io.culver.operations.api.AccountOrSession;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.group.AddToGroup;
+import io.culver.operations.group.ListGroups;
+import io.culver.operations.group.RemoveFromGroup;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.login.EndSessions;
+import io.culver.operations.past.RestoreMailboxes;
+import io.culver.operations.past.UndeleteMessages;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
-import io.culver.standalone.administration.OperationsClient;
 import io.culver.standalone.administration.SessionsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.testkit.imap.ImapClient;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ClientInterceptors;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -57,11 +51,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Operations by their commands, by {@code Operations.Run}, and by the calls before it. */
+/** Operations by their commands and by {@code Operations.Run}. */
 class OperationsTest {
     @TempDir private static Path data;
 
@@ -100,6 +92,9 @@ class OperationsTest {
     @Test
     void eachOperationHasACommand() {
         for (OperationType type : Operations.ALL) {
+            if (type.description().isForConsole()) {
+                continue;
+            }
             CommandLine command = Culver.commandLine(words(type.name()));
             for (String word : type.name().split(" ", -1)) {
                 command = command.getSubcommands().get(word);
@@ -161,14 +156,12 @@ class OperationsTest {
         Commands.logIn(server, "guarded").close();
     }
 
-    /** Results and the audit log do not depend on whether the server has {@code Run}. */
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void changesAccountsAndGroups(boolean hasRun) throws InterruptedException {
-        OperationsClient operations = operations(hasRun);
-        var first = new LoginName("first-" + hasRun + "@example.org");
-        var second = new LoginName("second-" + hasRun + "@example.org");
-        var group = new GroupName("group-" + hasRun);
+    @Test
+    void changesAccountsAndGroups() throws InterruptedException {
+        var operations = new OperationsClient(client.channel());
+        var first = new LoginName("first@example.org");
+        var second = new LoginName("second@example.org");
+        var group = new GroupName("group");
         Commands.addAccount(client, first.value());
 
         operations.run(new RenameAccount(first, second, true));
@@ -208,11 +201,10 @@ class OperationsTest {
         awaitAudit("undelete-account", second, "success");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void restoresMailAndEndsSessions(boolean hasRun) throws InterruptedException {
-        OperationsClient operations = operations(hasRun);
-        var name = new LoginName("mail-" + hasRun + "@example.org");
+    @Test
+    void restoresMailAndEndsSessions() throws InterruptedException {
+        var operations = new OperationsClient(client.channel());
+        var name = new LoginName("mail@example.org");
         var inbox = Optional.of(MailboxName.INBOX);
         Commands.addAccount(client, name.value());
         try (ImapClient imap = Commands.logIn(server, name.value())) {
@@ -258,21 +250,5 @@ class OperationsTest {
     private void awaitAudit(String action, LoginName account, String more)
             throws InterruptedException {
         log.await("event.action=\"" + action + '"', "user.target.name=\"" + account + '"', more);
-    }
-
-    private static OperationsClient operations(boolean hasRun) {
-        Channel channel = client.channel();
-        return new OperationsClient(
-                hasRun ? channel : ClientInterceptors.intercept(channel, new WithoutRun()));
-    }
-
-    /** Calls a method that the server does not have instead of {@code Run}. */
-    private static final class WithoutRun implements ClientInterceptor {
-        @Override
-        public <Q, R> ClientCall<Q, R> interceptCall(
-                MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-            String name = method.getFullMethodName().replace("Operations/", "Absent/");
-            return next.newCall(method.toBuilder().setFullMethodName(name).build(), options);
-        }
     }
 }

@@ -1,8 +1,10 @@
 package io.culver.accounts.directory;
 
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -40,6 +42,13 @@ public final class NameForms {
         forms.addAll(spellings);
         suffixes.forEach(suffix -> spellings.forEach(it -> addOtherForm(forms, it, suffix)));
         return List.copyOf(forms);
+    }
+
+    /** The domain of a name, or else the default domain. */
+    public Optional<DomainName> domainOf(LoginName name) {
+        return name.value().contains("@") || suffixes.isEmpty()
+                ? DomainName.of(name)
+                : DomainName.of(new LoginName(suffixes.getFirst()));
     }
 
     /** Adds the name without the suffix if it has that; with the suffix if it has no domain. */

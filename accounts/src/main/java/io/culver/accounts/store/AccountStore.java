@@ -6,4 +6,5 @@ public record AccountStore(
         CredentialStore credentials,
         LoginHistories logins,
         GrantRecords grants,
-        SharingRecords sharing) {}
+        SharingRecords sharing,
+        Registry registry) {}

@@ -39,7 +39,8 @@ public final class DirectoryRig implements AutoCloseable {
                     plainStore.credentials(),
                     plainStore.logins(),
                     plainStore.grants(),
-                    plainStore.sharing());
+                    plainStore.sharing(),
+                    plainStore.registry());
     public final Passwords passwords;
     public final Accounts accounts;
     public final ManualClock clock = new ManualClock();

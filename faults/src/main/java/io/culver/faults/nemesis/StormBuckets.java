@@ -1,11 +1,11 @@
 package io.culver.faults.nemesis;
 
 import io.culver.faults.storm.StormSetting;
-import io.culver.mailbox.operation.MoveObjects;
-import io.culver.mailbox.operation.ShowObjects;
 import io.culver.model.LoginName;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.objects.MoveObjects;
+import io.culver.operations.objects.ShowObjects;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.OperationsClient;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
 import java.io.IOException;

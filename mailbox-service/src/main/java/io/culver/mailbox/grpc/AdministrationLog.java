@@ -2,15 +2,10 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.mailbox.operation.api.Audit;
-import io.culver.mailbox.operation.api.Operation;
-import io.culver.model.MailException;
 import io.culver.proto.log.AuditLine;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.AddAccountsRequest;
 import io.culver.proto.mailbox.v1.AddAccountsResponse;
-import io.culver.proto.mailbox.v1.OperationsGrpc;
-import io.culver.proto.mailbox.v1.RunRequest;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Grpc;
@@ -33,12 +28,11 @@ import java.util.regex.Pattern;
  */
 public final class AdministrationLog implements ServerInterceptor {
     private static final Pattern WORD = Pattern.compile("(?<=[a-z])(?=[A-Z])");
-    private static final Pattern ACTION = Pattern.compile("[a-z-]{1,40}");
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        var logged = new LoggedCall<>(call, action(call.getMethodDescriptor(), headers));
+        var logged = new LoggedCall<>(call, action(call.getMethodDescriptor()));
         return new SimpleForwardingServerCallListener<>(next.startCall(logged, headers)) {
             @Override
             public void onMessage(Q request) {
@@ -52,9 +46,6 @@ public final class AdministrationLog implements ServerInterceptor {
                 if (request instanceof AddAccountsRequest many) {
                     logged.newAccounts = many.getAccountsList();
                 }
-                if (request instanceof RunRequest run) {
-                    logged.name(run);
-                }
                 super.onMessage(request);
             }
 
@@ -67,13 +58,7 @@ public final class AdministrationLog implements ServerInterceptor {
     }
 
     /** Such as {@code set-password}. */
-    private static String action(MethodDescriptor<?, ?> method, Metadata headers) {
-        String announced = headers.get(OperationsGrpcService.ACTION);
-        if (OperationsGrpc.SERVICE_NAME.equals(method.getServiceName())
-                && announced != null
-                && ACTION.matcher(announced).matches()) {
-            return announced;
-        }
+    private static String action(MethodDescriptor<?, ?> method) {
         String name = Objects.requireNonNull(method.getBareMethodName());
         return WORD.matcher(name).replaceAll("-").toLowerCase(Locale.ROOT);
     }
@@ -89,7 +74,7 @@ public final class AdministrationLog implements ServerInterceptor {
 
     private static final class LoggedCall<Q, R> extends SimpleForwardingServerCall<Q, R> {
         private final AtomicBoolean hasEnded = new AtomicBoolean();
-        private volatile String action;
+        private final String action;
         private volatile String account = "";
         private volatile String newName = "";
         private volatile String group = "";
@@ -99,21 +84,6 @@ public final class AdministrationLog implements ServerInterceptor {
         LoggedCall(ServerCall<Q, R> call, String action) {
             super(call);
             this.action = action;
-        }
-
-        void name(RunRequest request) {
-            try {
-                OperationsGrpcService.decode(request).map(Operation::audit).ifPresent(this::name);
-            } catch (MailException _) {
-                // the service refuses these arguments, which is logged
-            }
-        }
-
-        private void name(Audit audit) {
-            action = audit.action();
-            account = audit.account();
-            newName = audit.newName();
-            group = audit.group();
         }
 
         /** The first message of a moved account has its names, the last one its login name. */

@@ -48,7 +48,7 @@ public final class AdministrationToken {
     }
 
     /** Whether the headers contain this token. Takes the same time for every wrong one. */
-    boolean isIn(Metadata headers) {
+    public boolean isIn(Metadata headers) {
         String received = headers.get(KEY);
         return received != null && token.equals(Secret.of(received));
     }

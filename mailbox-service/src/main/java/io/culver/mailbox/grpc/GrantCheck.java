@@ -90,7 +90,7 @@ public final class GrantCheck implements ServerInterceptor {
     private static boolean needsGrants(ProcessRole role) {
         return switch (role) {
             case FRONTEND_IMAP -> true;
-            case LMTP, MAILBOX, SEARCH -> false;
+            case FRONTEND_HTTP, LMTP, MAILBOX, SEARCH -> false;
         };
     }
 

@@ -29,7 +29,8 @@ class SharedWithAnyoneTest {
                     memory.credentials(),
                     memory.logins(),
                     memory.grants(),
-                    new SharedWithAnyone(new CountingRecords(), clock));
+                    new SharedWithAnyone(new CountingRecords(), clock),
+                    memory.registry());
     private final AclIdentifiers identifiers = new AclIdentifiers(node, Runnable::run);
     private int reads;
     private Runnable afterRead = () -> {};

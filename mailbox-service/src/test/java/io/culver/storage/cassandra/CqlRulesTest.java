@@ -37,6 +37,7 @@ class CqlRulesTest {
                     "index_manifest",
                     "parcel",
                     "log_position",
+                    "registry",
                     "shared_with",
                     "home",
                     "schema_version");
@@ -116,9 +117,10 @@ class CqlRulesTest {
                         "uidl",
                         "expiry",
                         "log_position",
+                        "registry",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(21, tables().size());
+        assertEquals(22, tables().size());
     }
 
     @Test

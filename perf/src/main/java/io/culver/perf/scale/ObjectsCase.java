@@ -1,16 +1,16 @@
 package io.culver.perf.scale;
 
-import io.culver.mailbox.operation.AdoptBuckets;
-import io.culver.mailbox.operation.MoveObjects;
-import io.culver.mailbox.operation.ReturnObjects;
-import io.culver.mailbox.operation.ShowObjects;
 import io.culver.model.LoginName;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.objects.AdoptBuckets;
+import io.culver.operations.objects.MoveObjects;
+import io.culver.operations.objects.ReturnObjects;
+import io.culver.operations.objects.ShowObjects;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Login;
 import io.culver.perf.day.People;
 import io.culver.perf.server.CulverCluster;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.OperationsClient;
 import io.culver.testkit.bucket.S3Process;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;

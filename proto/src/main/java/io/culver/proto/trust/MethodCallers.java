@@ -46,7 +46,7 @@ public final class MethodCallers {
             culver.search.v1.Search       | mailbox              | Query Advance Identify
             culver.search.v1.Upkeep       | mailbox              | Inspect Rebuild Verify
             culver.mailbox.v1.Messages             | | Import
-            culver.mailbox.v1.Operations           | | Run
+            culver.mailbox.v1.Operations  | frontend-http        | Run Upload Download
             culver.mailbox.v1.Administration       | | AddAccount AddAccounts SetPassword SetQuota
             culver.mailbox.v1.Administration       | | DisableAccount EnableAccount RenameAccount
             culver.mailbox.v1.Administration       | | AddAlias RemoveAlias RenewUidValidity

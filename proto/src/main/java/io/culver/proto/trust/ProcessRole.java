@@ -6,6 +6,7 @@ import java.util.Optional;
 /** What a process does for others, or needs from them. */
 public enum ProcessRole {
     FRONTEND_IMAP("frontend-imap"),
+    FRONTEND_HTTP("frontend-http"),
     LMTP("lmtp"),
     MAILBOX("mailbox"),
     SEARCH("search");

@@ -2,7 +2,6 @@ package io.culver.standalone.administration;
 
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
-import io.culver.mailbox.operation.UndeleteAccount;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -12,6 +11,8 @@ import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
+import io.culver.operations.account.UndeleteAccount;
+import io.culver.operations.grpc.OperationsClient;
 import io.culver.proto.IdCodec;
 import io.culver.proto.QuotaCodec;
 import io.culver.proto.Responses;

@@ -1,7 +1,7 @@
 package io.culver.standalone.command;
 
-import io.culver.mailbox.operation.Operations;
-import io.culver.mailbox.operation.api.OperationType;
+import io.culver.operations.Operations;
+import io.culver.operations.api.OperationType;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 
 /**
  * All commands below {@code culver}: classes and methods with picocli's annotations, and {@link
@@ -80,7 +81,8 @@ public final class CommandTree {
         for (Entry entry : named.isEmpty() ? all : named) {
             CommandLine added = entry.command().get();
             parent.addSubcommand(added);
-            if (added.getCommand().getClass().isAnnotationPresent(Command.class)) {
+            if (added.getCommand().getClass().isAnnotationPresent(Command.class)
+                    || Operations.GROUPS.containsKey(path + entry.word())) {
                 add(added, path + entry.word() + " ", rest);
             }
         }
@@ -92,16 +94,32 @@ public final class CommandTree {
         CommandLine.getCommandMethods(parent, null).forEach(it -> others.add(entry(it)));
         for (OperationType type : Operations.ALL) {
             String word = type.name().substring(type.name().lastIndexOf(' ') + 1);
-            if (type.name().equals(path + word)) {
+            if (type.name().equals(path + word) && !type.description().isForConsole()) {
                 others.add(new Entry(word, () -> OperationCommand.of(type, word)));
             }
         }
+        Operations.GROUPS.forEach((name, text) -> {
+            String word = name.substring(name.lastIndexOf(' ') + 1);
+            if (name.equals(path + word)) {
+                others.add(new Entry(word, () -> group(word, text, path.isEmpty())));
+            }
+        });
         others.sort(Comparator.comparing(Entry::word));
         List<Class<?>> classes =
                 path.isEmpty()
                         ? COMMANDS
                         : parent == AccountCommand.class ? ACCOUNT_COMMANDS : List.of();
         return Stream.concat(classes.stream().map(CommandTree::entry), others.stream()).toList();
+    }
+
+    /** Those further down inherit {@code --data}. */
+    private static CommandLine group(String word, String text, boolean isAtTop) {
+        CommandSpec spec = CommandSpec.wrapWithoutInspection(word).name(word);
+        spec.usageMessage().description(text);
+        if (isAtTop) {
+            spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
+        }
+        return new CommandLine(spec);
     }
 
     private static Entry entry(AnnotatedElement command) {

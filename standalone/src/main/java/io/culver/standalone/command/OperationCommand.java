@@ -1,26 +1,35 @@
 package io.culver.standalone.command;
 
-import io.culver.mailbox.operation.api.Argument;
-import io.culver.mailbox.operation.api.Field;
-import io.culver.mailbox.operation.api.Operation;
-import io.culver.mailbox.operation.api.OperationType;
-import io.culver.mailbox.operation.api.Output;
-import io.culver.mailbox.operation.api.TextForms;
 import io.culver.model.GroupName;
 import io.culver.model.sieve.ScriptText;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Field;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Paged;
+import io.culver.operations.api.Pages;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.file.DeleteFile;
+import io.culver.operations.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.OperationsClient;
 import io.culver.standalone.config.ScriptFiles;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,11 +39,13 @@ import picocli.CommandLine.ParameterException;
 
 /** The command of an operation: its options and help are made from the operation's record. */
 final class OperationCommand implements Callable<Integer>, Output {
+    private static final StoredFile UNSENT = new StoredFile("0".repeat(64));
+
     private final OperationType type;
     private final CommandSpec spec;
 
-    /** One for each argument of the operation. */
-    private final List<ArgSpec> arguments = new ArrayList<>();
+    /** By the names of the operation's arguments. */
+    private final Map<String, ArgSpec> arguments = new HashMap<>();
 
     /** The text of each value that was parsed, which may have been normalized. */
     private final IdentityHashMap<Object, Object> typed = new IdentityHashMap<>();
@@ -46,13 +57,22 @@ final class OperationCommand implements Callable<Integer>, Output {
         spec = CommandSpec.wrapWithoutInspection(this).name(word);
         spec.usageMessage().description(type.description().text());
         for (Field field : type.arguments()) {
+            if (!field.argument().isInCommand()) {
+                continue;
+            }
             ArgSpec argument =
                     field.argument().option().isEmpty() ? position(field) : option(field);
             spec.add(argument);
-            arguments.add(argument);
+            arguments.put(field.name(), argument);
             if (field.type() == Instant.class) {
                 spec.usageMessage().footer(TimeArguments.HELP);
             }
+        }
+        if (type.description().json()) {
+            spec.add(
+                    OptionSpec.builder("--json")
+                            .description("Prints JSON, an object in each line.")
+                            .build());
         }
         if (type.name().equals(word)) { // others inherit --data from the command above them
             spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
@@ -102,28 +122,45 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     @Override
     public Integer call() {
-        List<Operation<?>> operations = operations();
-        try (AdministrationClient client = RunningService.connect(spec)) {
-            operations.forEach(it -> run(new OperationsClient(client.channel()), it));
+        var _ = operations(_ -> UNSENT); // wrong arguments are named without a running service
+        try (AdministrationClient connection = RunningService.connect(spec)) {
+            var client = new OperationsClient(connection.channel());
+            List<StoredFile> files = new ArrayList<>();
+            try {
+                operations(path -> upload(client, path, files)).forEach(it -> run(client, it));
+            } finally {
+                files.forEach(it -> client.run(new DeleteFile(it.value())));
+            }
         }
         return exitCode;
+    }
+
+    private static StoredFile upload(OperationsClient client, Path path, List<StoredFile> sent) {
+        try (InputStream octets = Files.newInputStream(path)) {
+            sent.add(client.upload(String.valueOf(path.getFileName()), octets));
+            return sent.getLast();
+        } catch (IOException e) {
+            throw new IllegalArgumentException(ErrorText.of(e), e);
+        }
     }
 
     private <R extends Record> void run(OperationsClient client, Operation<R> operation) {
         if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
+        } else if (operation instanceof Paged) {
+            operation.print(Pages.joined(operation, client::run), this);
         } else {
             operation.print(client.run(operation), this);
         }
     }
 
     /** One, or one for each value of an argument that repeats. */
-    private List<Operation<?>> operations() {
+    private List<Operation<?>> operations(Function<Path, StoredFile> files) {
         List<Field> fields = type.arguments();
         List<List<?>> values = new ArrayList<>();
         int repeated = -1;
         for (int i = 0; i < fields.size(); i++) {
-            values.add(values(fields.get(i), arguments.get(i)));
+            values.add(values(fields.get(i), files));
             repeated = fields.get(i).argument().repeats() ? i : repeated;
         }
         if (repeated < 0) {
@@ -137,13 +174,20 @@ final class OperationCommand implements Callable<Integer>, Output {
         return operations;
     }
 
-    private List<?> values(Field field, ArgSpec argument) {
+    private List<?> values(Field field, Function<Path, StoredFile> files) {
+        ArgSpec argument = arguments.get(field.name());
+        if (argument == null) {
+            return List.of();
+        }
         List<?> given =
                 switch (argument.<Object>getValue()) {
                     case null -> List.of();
                     case List<?> many -> many;
                     case Object one -> List.of(one);
                 };
+        if (field.type() == StoredFile.class) {
+            return given.stream().map(it -> files.apply(Path.of(it.toString()))).toList();
+        }
         return given.stream()
                 .map(it -> it instanceof String text ? parse(field, text) : it)
                 .toList();
@@ -183,6 +227,23 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void line(String format, Object... values) {
         Object[] shown = Arrays.stream(values).map(it -> typed.getOrDefault(it, it)).toArray();
         spec.commandLine().getOut().println(String.format(Locale.ROOT, format, shown));
+        spec.commandLine().getOut().flush();
+    }
+
+    @Override
+    public void note(String text) {
+        TerminalText.println(spec.commandLine().getErr(), text);
+    }
+
+    @Override
+    public boolean isJson() {
+        return type.description().json()
+                && Boolean.TRUE.equals(spec.findOption("--json").getValue());
+    }
+
+    @Override
+    public void json(Map<String, ?> object) {
+        new JsonOutput(spec.commandLine().getOut()).print(object);
         spec.commandLine().getOut().flush();
     }
 

@@ -1,7 +1,7 @@
 /**
  * The commands of {@code culver}: a class for each, such as {@code AccountCommand} for {@code
- * culver account}, with a method for each subcommand. New commands are {@link
- * io.culver.mailbox.operation operations} instead, from which {@code OperationCommand} is made.
+ * culver account}, with a method for each subcommand. New commands are {@link io.culver.operations
+ * operations} instead, from which {@code OperationCommand} is made.
  *
  * <p>{@code serve} and {@code demo} start a server in this process and end with it. All others call
  * the server that {@code RunningService} finds by its data directory, and contain only options and

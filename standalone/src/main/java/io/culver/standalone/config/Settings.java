@@ -80,6 +80,7 @@ public final class Settings implements AutoCloseable {
                         ServerSettings.class,
                         ImapSettings.class,
                         Pop3Settings.class,
+                        HttpSettings.class,
                         NameSettings.class,
                         LmtpSettings.class,
                         AuthSettings.class,
@@ -123,6 +124,10 @@ public final class Settings implements AutoCloseable {
 
     public Pop3Settings pop3() {
         return bound(Pop3Settings.class);
+    }
+
+    public HttpSettings http() {
+        return bound(HttpSettings.class);
     }
 
     public NameSettings names() {

@@ -22,10 +22,13 @@ import io.culver.standalone.config.Settings;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
+import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
@@ -58,31 +61,34 @@ final class MailboxRole {
         MailboxService service = service(new SearchServiceClient(search), peers);
         var membership =
                 new Membership(times, service.accountsInUse(), nodes, peers, process.meters());
+        Administration started =
+                new Administration(process, service, search.nodes(), Optional.of(nodes));
         process.warmUp();
         Server server =
                 GrpcServers.network(
                         address,
                         credentials,
-                        trust.guarding(membership.beside(tracing.serving(service.services()))),
+                        trust.guarding(membership.beside(services(service, started))),
                         service.threads());
         closers.add(GrpcServers.closing(server, service::leave, membership::end));
         closers.add(membership.join());
         process.listens("mailbox", address);
-        startAdministration(service, search.nodes());
+        start(started);
     }
 
     /** Starts a service that only this process calls, by an in-process channel of this name. */
     void startInProcess(String name, Nodes search) throws IOException {
         MailboxService service = service(new SearchServiceClient(search), Peers.NONE);
+        Administration started = new Administration(process, service, search, Optional.empty());
         Server server =
                 GrpcServers.inProcess(
                         name,
-                        tracing.serving(service.services()),
+                        services(service, started),
                         new LocalCallThreads(
                                 EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
                                 service.threads()));
         closers.add(GrpcServers.closing(server));
-        startAdministration(service, search);
+        start(started);
     }
 
     private MailboxService service(SearchServiceClient search, Peers peers) {
@@ -147,13 +153,20 @@ final class MailboxRole {
         }
     }
 
-    private void startAdministration(MailboxService service, Nodes search) throws IOException {
+    /** The services for other processes. */
+    private List<ServerServiceDefinition> services(MailboxService service, Administration started) {
+        var all = new ArrayList<>(service.services());
+        all.add(started.operations().forFrontEnds());
+        return tracing.serving(all);
+    }
+
+    private void start(Administration started) throws IOException {
         var files = new AdministrationFiles(process.data());
-        var started = new Administration(files, service, search, process.random(), closers);
         InetSocketAddress address =
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
         started.listen(address, files);
+        started.operations().start();
         administration = Optional.of(started);
     }
 

@@ -1,15 +1,15 @@
 package io.culver.standalone.past;
 
-import io.culver.mailbox.operation.RestoreMailboxes;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.past.RestoreMailboxes;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.OperationsClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import java.net.InetSocketAddress;

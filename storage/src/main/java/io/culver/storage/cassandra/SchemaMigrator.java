@@ -49,7 +49,8 @@ final class SchemaMigrator {
                     "V013__parcel.cql",
                     "V014__uidl.cql",
                     "V015__log_position.cql",
-                    "V016__expiry.cql");
+                    "V016__expiry.cql",
+                    "V017__registry.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

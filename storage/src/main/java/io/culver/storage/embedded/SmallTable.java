@@ -45,7 +45,9 @@ public enum SmallTable {
     EXPIRY(19),
 
     /** See {@code EmbeddedUidlPages}. */
-    UIDL(24);
+    UIDL(24),
+    /** Its keys begin with a section. See {@code EmbeddedRegistry}. */
+    REGISTRY(25);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

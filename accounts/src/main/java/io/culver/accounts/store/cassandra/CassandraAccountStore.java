@@ -17,6 +17,7 @@ public final class CassandraAccountStore {
                 new CredentialTable(client),
                 new LoginHistoryTable(client),
                 new CassandraGrantRecords(new GrantKeyTable(client), new SessionEndTable(client)),
-                new SharedWithTable(client));
+                new SharedWithTable(client),
+                new RegistryTable(client));
     }
 }

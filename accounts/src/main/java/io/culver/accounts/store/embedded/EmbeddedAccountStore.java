@@ -14,6 +14,7 @@ public final class EmbeddedAccountStore {
                 new EmbeddedCredentialStore(database),
                 new EmbeddedLoginHistories(database),
                 new EmbeddedGrantRecords(database),
-                new EmbeddedSharingRecords(database));
+                new EmbeddedSharingRecords(database),
+                new EmbeddedRegistry(database));
     }
 }

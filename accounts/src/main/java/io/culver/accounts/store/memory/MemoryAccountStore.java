@@ -13,6 +13,7 @@ public final class MemoryAccountStore {
                 new MemoryCredentialStore(),
                 new MemoryLoginHistories(),
                 new MemoryGrantRecords(),
-                new MemorySharingRecords());
+                new MemorySharingRecords(),
+                new MemoryRegistry());
     }
 }

@@ -1,0 +1,56 @@
+package io.culver.accounts.store;
+
+import io.culver.model.Octets;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Small records that belong to no account, such as administrators, domains and tasks. Rows are
+ * sorted by name within their section. Linearizable per row.
+ *
+ * <p>A section is one partition in Cassandra, and its writers compete. What can have more than
+ * about 100,000 rows, or many writes a second, needs several sections.
+ */
+public interface Registry {
+    /** The largest value. */
+    int VALUE_OCTETS = 256 * 1024;
+
+    /**
+     * A row with its key.
+     *
+     * @param section not empty, and without NUL
+     */
+    record Row(String section, String name, Octets value) {
+        public Row {
+            if (section.isEmpty() || section.indexOf(0) >= 0 || name.isEmpty()) {
+                throw new IllegalArgumentException("invalid key of a row: " + section);
+            }
+            if (value.size() > VALUE_OCTETS) {
+                throw new IllegalArgumentException("row is too large: " + value.size());
+            }
+        }
+
+        /** This row with another value. */
+        public Row with(Octets other) {
+            return new Row(section, name, other);
+        }
+    }
+
+    Optional<Row> find(String section, String name);
+
+    /**
+     * Up to {@code limit} rows, in the order of their names in UTF-8.
+     *
+     * @param after the name before the first row; empty to begin with the first
+     */
+    List<Row> list(String section, String after, int limit);
+
+    /** Adds a row. Returns false, and changes nothing, if one has this name. */
+    boolean add(Row row);
+
+    /** Replaces the value of a row that is still the same. Returns false if it is not. */
+    boolean replace(Row expected, Octets next);
+
+    /** Deletes a row that is still the same. Returns false if it is not. */
+    boolean delete(Row expected);
+}

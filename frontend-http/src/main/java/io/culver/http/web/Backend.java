@@ -1,0 +1,10 @@
+package io.culver.http.web;
+
+import io.culver.operations.grpc.OperationsClient;
+import java.util.Optional;
+
+/** The way to the mailbox nodes. */
+public interface Backend {
+    /** Runs operations for the client of a request, with its token if it has one. */
+    OperationsClient client(Request request, Optional<String> token);
+}

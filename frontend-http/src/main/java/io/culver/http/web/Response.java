@@ -1,0 +1,54 @@
+package io.culver.http.web;
+
+import io.culver.model.Octets;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** A response. Its headers keep their order, and may repeat. */
+public record Response(int status, List<Map.Entry<String, String>> headers, Body body) {
+    /** What follows the headers. */
+    public sealed interface Body {}
+
+    /** A body that is there. */
+    public record Whole(Octets octets) implements Body {}
+
+    /**
+     * A body that is written after the headers were sent. Each write is sent at once, waits for a
+     * slow client, and fails if the client has gone. If the writer fails, the response breaks off.
+     */
+    public record Streamed(Consumer<OutputStream> writer) implements Body {}
+
+    public Response {
+        headers = List.copyOf(headers);
+    }
+
+    public static Response of(int status, String type, byte[] octets) {
+        return new Response(
+                status, List.of(Map.entry("Content-Type", type)), new Whole(Octets.wrap(octets)));
+    }
+
+    public static Response of(int status, String type, String text) {
+        return of(status, type, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static Response streamed(String type, Consumer<OutputStream> writer) {
+        return new Response(200, List.of(Map.entry("Content-Type", type)), new Streamed(writer));
+    }
+
+    /** RFC 9110 §15.4.4 */
+    public static Response seeOther(String location) {
+        return new Response(303, List.of(Map.entry("Location", location)), new Whole(Octets.EMPTY));
+    }
+
+    /** With a further header. */
+    public Response with(String name, String value) {
+        return new Response(
+                status,
+                Stream.concat(headers.stream(), Stream.of(Map.entry(name, value))).toList(),
+                body);
+    }
+}

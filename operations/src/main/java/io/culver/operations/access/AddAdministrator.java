@@ -1,0 +1,83 @@
+package io.culver.operations.access;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.TextForms;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails with {@code ALREADY_EXISTS}. */
+@Description(
+        name = "administrator add",
+        right = Right.SYSTEM,
+        text = {
+            "Adds an administrator, and prints their token for HTTP. It is shown only now.",
+            "If an account has this name, its user gets the same rights in the console."
+        })
+public record AddAdministrator(
+        @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
+        @Argument(
+                        option = "--domain",
+                        label = "DOMAIN",
+                        text =
+                                "A domain in which the rights hold; can be repeated. Without any: all.")
+                List<DomainName> domains,
+        @Argument(
+                        option = "--support",
+                        text =
+                                "Only for support: finds people, shows logins and history, restores mail, ends sessions.")
+                boolean support,
+        @Argument(option = "--read-only", text = "May change nothing.") boolean readOnly,
+        @Argument(option = "--expires", label = "TIME", text = "When the token and the rights end.")
+                Optional<Instant> expires)
+        implements Operation<AddAdministrator.Added> {
+    /**
+     * The new administrator.
+     *
+     * @param hasAccount whether the user of the account with this name has the rights, too
+     */
+    public record Added(Secret token, boolean hasAccount) {}
+
+    public AddAdministrator {
+        domains = domains.stream().distinct().toList();
+        if (domains.size() > AccessLimits.DOMAINS) {
+            throw new IllegalArgumentException("at most " + AccessLimits.DOMAINS + " domains");
+        }
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("add-administrator").withAccount(name);
+    }
+
+    @Override
+    public Added run(Services on) {
+        Optional<AccountId> account =
+                on.get(AccountDirectory.class).find(name).map(DirectoryEntry::account);
+        return new Added(on.get(Administrators.class).add(this, account), account.isPresent());
+    }
+
+    @Override
+    public void print(Added added, Output out) {
+        out.note(
+                "administrator "
+                        + name
+                        + " added"
+                        + (added.hasAccount()
+                                ? "; the account of this name has the rights in the console"
+                                : ""));
+        out.line("%s", TextForms.format(added.token()));
+    }
+}

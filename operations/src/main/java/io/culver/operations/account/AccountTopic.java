@@ -1,0 +1,21 @@
+package io.culver.operations.account;
+
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.Topic;
+import java.util.List;
+
+/** Accounts with their names, passwords and settings. */
+public final class AccountTopic implements Topic {
+    @Override
+    public List<OperationType> operations() {
+        return List.of(
+                new OperationType(ChangeAlias.class),
+                new OperationType(ChangeExpiry.class),
+                new OperationType(ChangeNameForm.class),
+                new OperationType(DisableAccount.class),
+                new OperationType(EnableAccount.class),
+                new OperationType(KeepUidls.class),
+                new OperationType(RenameAccount.class),
+                new OperationType(UndeleteAccount.class));
+    }
+}

@@ -1,0 +1,50 @@
+package io.culver.operations.account;
+
+import io.culver.model.LoginName;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}, {@code ALREADY_EXISTS}, {@code LIMIT} or {@code INVALID}. */
+@Description(
+        name = "account alias",
+        right = Right.ACCOUNTS,
+        text = {
+            "Adds names to an account, or removes them.",
+            "Users can log in with each name of their account."
+        })
+public record ChangeAlias(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(
+                        label = "ALIAS",
+                        text = "Further names, such as ada.king@example.org.",
+                        repeats = true)
+                LoginName alias,
+        @Argument(option = "--remove", text = "Removes these aliases.") boolean remove)
+        implements Operation<Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of(remove ? "remove-alias" : "add-alias")
+                .withAccount(account)
+                .withNewName(alias);
+    }
+
+    @Override
+    public Done run(Services on) {
+        if (remove) {
+            on.accounts().names().removeAlias(account, alias);
+        } else {
+            on.accounts().names().addAlias(account, alias);
+        }
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("alias %s %s", alias, remove ? "removed" : "added");
+    }
+}

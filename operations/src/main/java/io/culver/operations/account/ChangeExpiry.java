@@ -1,0 +1,99 @@
+package io.culver.operations.account;
+
+import io.culver.mailbox.expiry.ExpiryPeriods;
+import io.culver.mailbox.expiry.MailExpiry;
+import io.culver.mailbox.store.ExpiryPeriod;
+import io.culver.mailbox.store.ExpirySetting;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.Optional;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for a wrong time. */
+@Description(
+        name = "account expiry",
+        right = Right.ACCOUNTS,
+        text = {
+            "Sets after how many days mail is expunged from Trash and Junk, or shows it.",
+            "The days count from when a message came there. It can be restored within the retention."
+        },
+        takesLong = true)
+public record ChangeExpiry(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(
+                        option = "--trash",
+                        label = "DAYS",
+                        text = "Such as 30d; never; or default: as culver.expiry.trash says.")
+                Optional<String> trash,
+        @Argument(option = "--junk", label = "DAYS", text = "The same for Junk.")
+                Optional<String> junk,
+        @Argument(option = "--now", text = "Expunges what has expired now, not within a day.")
+                boolean now)
+        implements Operation<ChangeExpiry.Expiry> {
+    private static final String STANDARD = "default";
+
+    /**
+     * The account's periods, and which of them are its own.
+     *
+     * @param expunged the number of messages, if they were to be expunged now
+     */
+    public record Expiry(
+            String trash,
+            boolean ownTrash,
+            String junk,
+            boolean ownJunk,
+            Optional<Long> expunged) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of(isSetting() ? "set-expiry" : now ? "expire-messages" : "show-expiry")
+                .withAccount(account);
+    }
+
+    private boolean isSetting() {
+        return trash.isPresent() || junk.isPresent();
+    }
+
+    @Override
+    public Expiry run(Services on) {
+        AccountId id = on.accounts().find(account);
+        ExpirySetting before = on.get(MailExpiry.class).setting(id);
+        var own = new ExpirySetting(period(trash, before.trash()), period(junk, before.junk()));
+        if (isSetting()) {
+            on.get(MailExpiry.class).set(id, own);
+        }
+        ExpiryPeriods periods = on.get(MailExpiry.class).periods(own);
+        return new Expiry(
+                periods.trash().toString(),
+                own.trash().isPresent(),
+                periods.junk().toString(),
+                own.junk().isPresent(),
+                now ? Optional.of(on.get(MailExpiry.class).expire(id)) : Optional.empty());
+    }
+
+    private static Optional<ExpiryPeriod> period(
+            Optional<String> text, Optional<ExpiryPeriod> before) {
+        try {
+            return text.isEmpty()
+                    ? before
+                    : text.filter(it -> !it.equals(STANDARD)).map(ExpiryPeriod::parse);
+        } catch (IllegalArgumentException wrong) {
+            throw new MailException(MailError.INVALID, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    @Override
+    public void print(Expiry expiry, Output out) {
+        out.line("trash: %s%s", expiry.trash(), expiry.ownTrash() ? "" : " (default)");
+        out.line("junk: %s%s", expiry.junk(), expiry.ownJunk() ? "" : " (default)");
+        expiry.expunged().ifPresent(it -> out.line("%d messages expunged", it));
+    }
+}

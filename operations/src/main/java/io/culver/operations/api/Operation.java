@@ -1,0 +1,37 @@
+package io.culver.operations.api;
+
+import java.util.function.Consumer;
+
+/**
+ * Something that an operator can do: a record with a {@link Description}, whose components are the
+ * {@link Argument}s.
+ *
+ * @param <R> the result: a public record, whose components have the types that arguments can have,
+ *     or are such records. {@link Done} if there is nothing to report
+ */
+public interface Operation<R extends Record> {
+    /** What the audit log records of this call. */
+    Audit audit();
+
+    /** Does the work, on a mailbox node. Refuses with a {@link io.culver.model.MailException}. */
+    R run(Services on);
+
+    /**
+     * The same for an operation that {@link Description#reportsProgress}. Ends if {@code progress}
+     * throws.
+     */
+    default R run(Services on, Consumer<R> progress) {
+        return run(on);
+    }
+
+    /** Whether this call is long work. An operation whose previews are quick overrides it. */
+    default boolean isTask() {
+        return OperationType.of(this).description().task();
+    }
+
+    /** Shows the result, in the process of the command. */
+    void print(R result, Output out);
+
+    /** The result of an operation that only succeeds or fails. */
+    record Done() {}
+}

@@ -1,0 +1,24 @@
+package io.culver.operations.api;
+
+import java.util.Map;
+
+/** Where an operation shows its result. */
+public interface Output {
+    /**
+     * Prints a line in the manner of {@link String#format}. The operation's own arguments appear as
+     * the operator typed them.
+     */
+    void line(String format, Object... values);
+
+    /** Prints a line that is no part of the result, on standard error. */
+    void note(String text);
+
+    /** Whether {@code --json} was given. See {@link Description#json}. */
+    boolean isJson();
+
+    /** Prints a JSON object in one line. Empty texts and collections are left out. */
+    void json(Map<String, ?> object);
+
+    /** Reports that a part of the work failed. The command's exit code is then 1. */
+    void failure(String text);
+}

@@ -1,0 +1,22 @@
+package io.culver.operations.api;
+
+import java.util.regex.Pattern;
+
+/**
+ * A file in {@link StoredFiles}, by its key. The key is random, and the only way to the file. On
+ * the command line, an argument of this type is a path; over HTTP, the body of the request.
+ */
+public record StoredFile(String value) implements TextValue {
+    private static final Pattern KEY = Pattern.compile("[0-9a-f]{64}");
+
+    public StoredFile {
+        if (!KEY.matcher(value).matches()) {
+            throw new IllegalArgumentException("not the key of a file");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

@@ -1,0 +1,220 @@
+package io.culver.operations.file;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.model.BlobId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.operations.api.Caller;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.StoredFiles;
+import io.culver.operations.api.Table;
+import io.culver.proto.log.LogText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Files as encrypted chunks in the blob store, each with a row in the registry. */
+public final class ChunkedFiles implements StoredFiles, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ChunkedFiles.class);
+
+    /**
+     * What the registry has of a file.
+     *
+     * @param chunks more than this many do not exist
+     * @param size absent while the file is written
+     */
+    public record Row(
+            String owner, String name, int chunks, Optional<Long> size, Instant expires) {}
+
+    private final Table<Row> rows;
+    private final BlobStore blobs;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+
+    ChunkedFiles(Registry registry, BlobStore blobs, Clock clock, RandomGenerator random) {
+        this.rows = new Table<>(registry, "file", Row.class);
+        this.blobs = blobs;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    @Override
+    public Writer create(Caller owner, String name) {
+        List<Row> own =
+                rows.all().stream()
+                        .map(Map.Entry::getValue)
+                        .filter(it -> it.owner().equals(owner.key()))
+                        .toList();
+        if (own.size() >= FileLimits.FILES && !owner.isOperator()) {
+            throw new MailException(
+                    MailError.LIMIT,
+                    "too many files are stored: delete some, or wait until they expire");
+        }
+        long used =
+                own.stream().mapToLong(it -> (long) it.chunks() * FileLimits.CHUNK_OCTETS).sum();
+        byte[] key = new byte[32];
+        random.nextBytes(key);
+        var cipher = new FileCipher(new StoredFile(HexFormat.of().formatHex(key)));
+        return new ChunkWriter(
+                cipher,
+                owner.key(),
+                LogText.of(name, FileLimits.NAME_LENGTH),
+                FileLimits.OCTETS - used);
+    }
+
+    @Override
+    public Entry describe(StoredFile file) {
+        return rows.find(new FileCipher(file).name())
+                .flatMap(row -> row.size().map(size -> new Entry(row.name(), size)))
+                .orElseThrow(() ->
+                        new MailException(MailError.INVALID, "no such file: it may have expired"));
+    }
+
+    @Override
+    public InputStream open(StoredFile file) {
+        var cipher = new FileCipher(file);
+        BlobId blob = FileCipher.blob(cipher.name());
+        long chunks = Math.ceilDiv(describe(file).size(), FileLimits.CHUNK_OCTETS);
+        return new InputStream() {
+            private InputStream chunk = InputStream.nullInputStream();
+            private int next;
+
+            @Override
+            public int read() throws IOException {
+                return current().read();
+            }
+
+            @Override
+            public int read(byte[] octets, int offset, int length) throws IOException {
+                return length == 0 ? 0 : current().read(octets, offset, length);
+            }
+
+            private InputStream current() throws IOException {
+                if (chunk.available() == 0 && next < chunks) {
+                    chunk =
+                            new ByteArrayInputStream(
+                                    cipher.open(next, blobs.get(blob, next).toArray()));
+                    next++;
+                }
+                return chunk;
+            }
+        };
+    }
+
+    @Override
+    public void delete(StoredFile file) {
+        delete(new FileCipher(file).name());
+    }
+
+    private void delete(String name) {
+        rows.find(name).ifPresent(row -> blobs.delete(FileCipher.blob(name), row.chunks()));
+        rows.delete(name);
+    }
+
+    void sweepHourly() {
+        var _ = timer.scheduleWithFixedDelay(this::sweep, 1, 1, TimeUnit.HOURS);
+    }
+
+    /** Deletes the files that have expired. */
+    void sweep() {
+        try {
+            rows.all().stream()
+                    .filter(it -> it.getValue().expires().isBefore(clock.instant()))
+                    .forEach(it -> delete(it.getKey()));
+        } catch (MailException e) {
+            log.atDebug().setCause(e).log("Expired files not deleted; a later round retries");
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+
+    private final class ChunkWriter extends Writer {
+        private final FileCipher cipher;
+        private final String owner;
+        private final String name;
+        private final long room;
+        private final ByteBuffer chunk = ByteBuffer.allocate(FileLimits.CHUNK_OCTETS);
+        private int chunks;
+        private long size;
+        private boolean isOver;
+
+        ChunkWriter(FileCipher cipher, String owner, String name, long room) {
+            this.cipher = cipher;
+            this.owner = owner;
+            this.name = name;
+            this.room = room;
+        }
+
+        @Override
+        public void write(byte[] octets, int offset, int length) {
+            size += length;
+            if (size > room) {
+                throw new MailException(
+                        MailError.TOO_BIG,
+                        "the stored files of one caller may have 100 GiB together");
+            }
+            for (int done = 0; done < length; ) {
+                int count = Math.min(length - done, chunk.remaining());
+                chunk.put(octets, offset + done, count);
+                done += count;
+                if (!chunk.hasRemaining()) {
+                    store();
+                }
+            }
+        }
+
+        private void store() {
+            if (chunks % FileLimits.RESERVED_CHUNKS == 0) {
+                record(chunks + FileLimits.RESERVED_CHUNKS, Optional.empty());
+            }
+            byte[] sealed = cipher.seal(chunks, Arrays.copyOf(chunk.array(), chunk.position()));
+            blobs.put(FileCipher.blob(cipher.name()), chunks++, Octets.wrap(sealed));
+            chunk.clear();
+        }
+
+        private void record(int count, Optional<Long> octets) {
+            var row = new Row(owner, name, count, octets, clock.instant().plus(FileLimits.AGE));
+            var _ = rows.update(cipher.name(), _ -> Optional.of(row));
+        }
+
+        @Override
+        public StoredFile finish() {
+            if (chunk.position() > 0) {
+                store();
+            }
+            record(chunks, Optional.of(size));
+            isOver = true;
+            return cipher.file();
+        }
+
+        @Override
+        public void close() {
+            if (!isOver) {
+                isOver = true;
+                delete(cipher.file());
+            }
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.culver.operations.objects;
+
+import io.culver.mailbox.objects.move.Tally;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Fails with {@code UNAVAILABLE} and the cause if it makes no progress. */
+@Description(
+        name = "objects return",
+        right = Right.SYSTEM,
+        reportsProgress = true,
+        text = {
+            "Brings all mail back from the bucket into the store, which needs room for it.",
+            "Afterwards no bucket is needed, and earlier versions start again. Nothing moves until 'culver objects move'."
+        })
+public record ReturnObjects() implements Operation<ReturnObjects.Returned> {
+    /**
+     * Numbers of messages.
+     *
+     * @param skipped which no bucket has intact
+     * @param waitsUntil when the next step is due
+     */
+    public record Returned(
+            long returned, long skipped, Optional<Instant> waitsUntil, boolean isDone) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("return-objects");
+    }
+
+    @Override
+    public Returned run(Services on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Returned run(Services on, Consumer<Returned> progress) {
+        return returned(
+                ObjectsTopic.commands(on).bringBack(it -> progress.accept(returned(it, false))),
+                true);
+    }
+
+    private static Returned returned(Tally tally, boolean isDone) {
+        return new Returned(
+                tally.count(Tally.Kind.RETURNED),
+                tally.count(Tally.Kind.SKIPPED),
+                tally.waiting().map(it -> it.truncatedTo(ChronoUnit.SECONDS)),
+                isDone);
+    }
+
+    @Override
+    public void print(Returned result, Output out) {
+        if (!result.isDone()) {
+            out.line(
+                    "returning: %d messages%s",
+                    result.returned(),
+                    result.waitsUntil().map(it -> "; a step waits until " + it).orElse(""));
+        } else if (result.skipped() == 0) {
+            out.line("done: %d messages returned; the store needs no bucket", result.returned());
+        } else {
+            out.failure(
+                    "%d messages returned, and %d are lost or damaged: put their objects back, and run this again"
+                            .formatted(result.returned(), result.skipped()));
+        }
+    }
+}

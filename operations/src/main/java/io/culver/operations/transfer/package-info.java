@@ -1,0 +1,5 @@
+/** Imports, exports and moves. */
+@NullMarked
+package io.culver.operations.transfer;
+
+import org.jspecify.annotations.NullMarked;
