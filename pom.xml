@@ -64,6 +64,7 @@
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.83.1</grpc.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <kotlin.version>2.2.21</kotlin.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
@@ -263,6 +264,18 @@
         <version>${logback.version}</version>
       </dependency>
       <dependency>
+        <!-- Tests need only its copy of axe.min.js. -->
+        <groupId>com.deque.html.axe-core</groupId>
+        <artifactId>playwright</artifactId>
+        <version>4.10.2</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
@@ -330,6 +343,11 @@
         <version>1.3.6</version>
       </dependency>
       <dependency>
+        <groupId>gg.jte</groupId>
+        <artifactId>jte-runtime</artifactId>
+        <version>${jte.version}</version>
+      </dependency>
+      <dependency>
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
@@ -338,6 +356,11 @@
         <groupId>io.micrometer</groupId>
         <artifactId>micrometer-core</artifactId>
         <version>${micrometer.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>1.8.0</version>
       </dependency>
       <dependency>
         <groupId>io.netty</groupId>
@@ -364,6 +387,11 @@
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-csv</artifactId>
         <version>1.14.1</version>
+      </dependency>
+      <dependency>
+        <groupId>org.webjars</groupId>
+        <artifactId>bootstrap</artifactId>
+        <version>5.3.8</version>
       </dependency>
       <dependency>
         <groupId>org.tukaani</groupId>
@@ -639,6 +667,11 @@
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
           <version>2.9.3</version>
+        </plugin>
+        <plugin>
+          <groupId>gg.jte</groupId>
+          <artifactId>jte-maven-plugin</artifactId>
+          <version>${jte.version}</version>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>

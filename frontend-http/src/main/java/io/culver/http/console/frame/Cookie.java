@@ -1,0 +1,47 @@
+package io.culver.http.console.frame;
+
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.operations.api.TextForms;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The console's cookies. With TLS their names begin with {@code __Host-}, so that no other host of
+ * the site can set them. RFC 6265 §4.1
+ */
+public enum Cookie {
+    /** The token of the login. It ends with the browser. */
+    LOGIN,
+    LANGUAGE,
+    THEME,
+    ZONE,
+    /** Set by the script. */
+    BROWSER_ZONE;
+
+    private static final Duration PREFERENCE_LIFE = Duration.ofDays(365);
+
+    public String nameFor(Request request) {
+        return (request.isSecure() ? "__Host-culver-" : "culver-") + TextForms.format(this);
+    }
+
+    public Optional<String> in(Request request) {
+        return request.cookie(nameFor(request)).filter(it -> !it.isEmpty());
+    }
+
+    /** An empty value deletes the cookie. */
+    public Response set(String value, Request request, Response response) {
+        String life =
+                value.isEmpty()
+                        ? "; Max-Age=0"
+                        : this == LOGIN ? "" : "; Max-Age=" + PREFERENCE_LIFE.toSeconds();
+        return response.with(
+                "Set-Cookie",
+                nameFor(request)
+                        + "="
+                        + value
+                        + "; Path=/; HttpOnly; SameSite=Strict"
+                        + (request.isSecure() ? "; Secure" : "")
+                        + life);
+    }
+}

@@ -1,0 +1,179 @@
+package io.culver.http.console.frame;
+
+import gg.jte.ContentType;
+import gg.jte.TemplateEngine;
+import gg.jte.output.StringOutput;
+import io.culver.http.console.text.Words;
+import io.culver.http.web.Backend;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.operations.access.ShowCaller;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.Right;
+import io.culver.operations.grpc.OperationsClient;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * One request, as pages and templates see it. Pages about an account serve its user and support
+ * alike: the field {@code account} names it, and without that it is the caller's own.
+ */
+public final class Visit {
+    private static final TemplateEngine TEMPLATES =
+            TemplateEngine.createPrecompiled(null, ContentType.Html, Visit.class.getClassLoader());
+
+    private final Request request;
+    private final OperationsClient client;
+    private final Preferences preferences;
+    private final Words words;
+    private Form form;
+    private Optional<ShowCaller.Shown> caller = Optional.empty();
+    private Optional<Failure> failure = Optional.empty();
+
+    public Visit(Request request, Backend backend, Instant now) {
+        this.request = request;
+        this.client = backend.client(request, Cookie.LOGIN.in(request));
+        this.preferences = Preferences.in(request);
+        this.words = preferences.words(request, now);
+        this.form = new Form(request.query(), words.zone());
+    }
+
+    /** Reads the body of a form. */
+    public void readForm() {
+        form = Form.of(request, words.zone());
+    }
+
+    /** Fails with {@code AUTHENTICATION_FAILED} if the login has ended. */
+    public void identify() {
+        caller = Optional.of(client.run(new ShowCaller()));
+    }
+
+    /** The next page shows it, and has its status. */
+    public void fail(Failure why) {
+        failure = Optional.of(why);
+    }
+
+    public Request request() {
+        return request;
+    }
+
+    public OperationsClient client() {
+        return client;
+    }
+
+    public Preferences preferences() {
+        return preferences;
+    }
+
+    public Words words() {
+        return words;
+    }
+
+    public Form form() {
+        return form;
+    }
+
+    public Optional<ShowCaller.Shown> caller() {
+        return caller;
+    }
+
+    public Optional<Failure> failure() {
+        return failure;
+    }
+
+    public <R extends Record> R run(Operation<R> operation) {
+        return client.run(operation);
+    }
+
+    /** The account of a caller who is a user. */
+    public Optional<LoginName> ownAccount() {
+        return caller.filter(ShowCaller.Shown::isUser).flatMap(ShowCaller.Shown::name);
+    }
+
+    /** The account that the request names, unless it is the caller's own or no name at all. */
+    public Optional<LoginName> otherAccount() {
+        try {
+            return form.optional("account", LoginName.class)
+                    .filter(it -> !ownAccount().equals(Optional.of(it)));
+        } catch (Failure.Refusal _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The account that the page is about. */
+    public LoginName account() {
+        return form.optional("account", LoginName.class)
+                .or(this::ownAccount)
+                .orElseThrow(() -> Failure.of(400, "error.choose-account").refusal());
+    }
+
+    public boolean isOwn() {
+        return ownAccount().isPresent() && otherAccount().isEmpty();
+    }
+
+    public boolean has(Right right) {
+        return caller.map(ShowCaller.Shown::rights).orElse(List.of()).contains(right);
+    }
+
+    /** Whether a page about the account offers this operation. The mailbox node decides again. */
+    public boolean may(Class<? extends Operation<?>> operation) {
+        return (isOwn() && new OperationType(operation).description().users())
+                || administers(operation);
+    }
+
+    /** Whether the caller's rights as an administrator cover this operation. */
+    public boolean administers(Class<? extends Operation<?>> operation) {
+        Description description = new OperationType(operation).description();
+        return has(description.right() == Right.TOKEN ? Right.LOOKUP : description.right())
+                && (description.reads() || !caller.orElseThrow().readOnly());
+    }
+
+    /** A link to another page about the same account; see {@link Link#to}. */
+    public String link(String path, Object... fields) {
+        return Link.to(Link.to(path, "account", otherAccount()), fields);
+    }
+
+    /**
+     * The target of a form. It always names the account, because somebody else may have logged in
+     * in another tab meanwhile.
+     */
+    public String action(String path, Object... fields) {
+        return Link.to(Link.to(path, "account", account()), fields);
+    }
+
+    /** What a field shows: after a failure, what was entered. */
+    public String value(String field, String stored) {
+        return failure.isPresent() && form.fields().containsKey(field)
+                ? form.entered(field)
+                : stored;
+    }
+
+    /** Leads to a page about the same account, which shows the text {@code done.NOTICE}. */
+    public Response done(String path, String notice) {
+        return Response.seeOther(link(path, "done", notice));
+    }
+
+    /** The key of the text about the change that has led here. */
+    public Optional<String> notice() {
+        return form.text("done").map(it -> "done." + it).filter(words.language()::has);
+    }
+
+    /** Fills a template, which also gets this visit as {@code v} and its words as {@code t}. */
+    public Response show(String template, Map<String, ?> values) {
+        Map<String, Object> all = new HashMap<>(values);
+        all.put("v", this);
+        all.put("t", words);
+        var page = new StringOutput();
+        TEMPLATES.render(template + ".jte", all, page);
+        return Response.of(
+                failure.map(Failure::status).orElse(200),
+                "text/html; charset=utf-8",
+                page.toString());
+    }
+}

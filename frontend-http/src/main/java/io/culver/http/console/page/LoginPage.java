@@ -1,0 +1,106 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Cookie;
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Link;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.access.LogIn;
+import io.culver.operations.access.LogOut;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.TextForms;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Logging in and out. */
+public final class LoginPage {
+    /** A path of this server with a query, as {@link Link} writes it. */
+    private static final Pattern OWN_PAGE =
+            Pattern.compile("/[a-z][a-z/-]*(\\?[\\w.*%+&=-]{0,2000})?");
+
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/", LoginPage::home),
+                    Route.get("/login", LoginPage::show).open(),
+                    Route.post("/login", LoginPage::logIn, LoginPage::show).open(),
+                    Route.post("/login/token", LoginPage::logInByToken, LoginPage::show).open(),
+                    Route.post("/logout", LoginPage::logOut, LoginPage::show).open());
+
+    private LoginPage() {}
+
+    /** Leads to the login, and from there back to a page that only reads. */
+    public static Response required(Visit visit) {
+        Request request = visit.request();
+        if (!request.method().equals("GET")) {
+            return Response.seeOther(Link.to("/login", "ended", "change"));
+        }
+        boolean hasEnded =
+                Cookie.LOGIN.in(request).isPresent()
+                        || request.header("sec-fetch-site").equals(Optional.of("same-origin"));
+        String wanted = request.path();
+        for (String field : request.query().keySet()) {
+            wanted = Link.to(wanted, field, visit.form().entered(field));
+        }
+        return Response.seeOther(
+                Link.to(
+                        "/login",
+                        "ended",
+                        Optional.of("page").filter(_ -> hasEnded && !request.path().equals("/")),
+                        "next",
+                        Optional.of(wanted).filter(OWN_PAGE.asMatchPredicate())));
+    }
+
+    private static Response home(Visit visit) {
+        return Response.seeOther(visit.has(Right.LOOKUP) ? "/people" : "/missing");
+    }
+
+    private static Response show(Visit visit) {
+        return visit.show("login", Map.of());
+    }
+
+    private static Response logIn(Visit visit) {
+        Form form = visit.form();
+        return begin(
+                visit,
+                new LogIn(
+                        Optional.of(form.requiredTyped("name", LoginName::new)),
+                        form.required("password", Secret.class),
+                        form.typed("code", Secret::of)));
+    }
+
+    private static Response logInByToken(Visit visit) {
+        Secret token = visit.form().required("token", Secret.class);
+        return begin(visit, new LogIn(Optional.empty(), token, Optional.empty()));
+    }
+
+    private static Response begin(Visit visit, LogIn login) {
+        String token = TextForms.format(visit.run(login).token());
+        endLogin(visit);
+        String next = visit.form().text("next").filter(OWN_PAGE.asMatchPredicate()).orElse("/");
+        return Cookie.LOGIN.set(token, visit.request(), Response.seeOther(next));
+    }
+
+    private static Response logOut(Visit visit) {
+        endLogin(visit);
+        return loggedOut(visit, "logged-out");
+    }
+
+    /** Leads to the login, which shows the text {@code done.NOTICE}. */
+    static Response loggedOut(Visit visit, String notice) {
+        return Cookie.LOGIN.set(
+                "", visit.request(), Response.seeOther(Link.to("/login", "done", notice)));
+    }
+
+    private static void endLogin(Visit visit) {
+        if (visit.caller().isPresent()) {
+            String token = Cookie.LOGIN.in(visit.request()).orElseThrow();
+            var _ = visit.run(new LogOut(Secret.of(token)));
+        }
+    }
+}

@@ -1,0 +1,27 @@
+@import io.culver.http.console.frame.Link
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.text.Words
+@param Visit v
+@param Words t
+
+!{var next = v.form().text("next");}
+!{var ended = v.form().text("ended").map(it -> "login.ended." + it).filter(t.language()::has);}
+@template.part.page(v, title = "login.title", lead = t.say("login.lead"), content = @`
+    @if(ended.isPresent())
+        <div class="alert alert-warning" role="alert">${t.text(ended.get())}</div>
+    @endif
+    <form class="card card-body" method="post" action="${Link.to("/login", "next", next)}">
+        @template.part.input(v, name = "name", label = "login.name", required = true, autocomplete = "username")
+        @template.part.input(v, name = "password", label = "login.password", type = "password", required = true,
+            autocomplete = "current-password")
+        @template.part.input(v, name = "code", label = "login.code", autocomplete = "one-time-code", inputmode = "numeric")
+        <button class="btn btn-primary">${t.text("login.submit")}</button>
+    </form>
+    <details open="${v.request().path().equals("/login/token")}">
+        <summary class="details mb-2">${t.text("login.by-token")}</summary>
+        <form class="card card-body" method="post" action="${Link.to("/login/token", "next", next)}">
+            @template.part.input(v, name = "token", label = "login.token", type = "password", required = true)
+            <button class="btn btn-outline-primary">${t.text("login.token.submit")}</button>
+        </form>
+    </details>
+`)

@@ -1,0 +1,12 @@
+@import io.culver.http.console.frame.Visit
+@param Visit v
+@param String name
+@param String label
+@param boolean checked = false
+
+!{var t = v.words();}
+<div class="form-check mb-3">
+    <input class="form-check-input" type="checkbox" id="${name}" name="${name}"
+           checked="${v.failure().isPresent() ? v.form().has(name) : checked}">
+    <label class="form-check-label" for="${name}">${t.text(label)}</label>
+</div>
