@@ -12,6 +12,7 @@ import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.Recipients;
 import io.culver.accounts.directory.SharedWithAnyone;
+import io.culver.accounts.domains.HostedDomains;
 import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.DirectoryGrpcService;
 import io.culver.accounts.grpc.GroupAdministrationGrpcService;
@@ -21,6 +22,7 @@ import io.culver.accounts.grpc.SessionAdministrationGrpcService;
 import io.culver.accounts.grpc.SubmissionGrpcService;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.limits.LoginHistoryLimits;
 import io.culver.accounts.login.Authenticator;
 import io.culver.accounts.login.ExternalLogins;
@@ -30,6 +32,7 @@ import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.storage.codec.SealingKeys;
@@ -60,6 +63,7 @@ public final class AccountService implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
     private final AccountStore store;
+    private final HostedDomains domains;
     private final Passwords passwords;
     private final Accounts accounts;
     private final Grants grants;
@@ -84,7 +88,8 @@ public final class AccountService implements AutoCloseable {
         Clock clock = node.clock();
         RandomGenerator random = node.random();
         var forms = new NameForms(config.defaultDomain());
-        store = decorated(plainStore, forms, config.credentialKeys(), clock);
+        domains = domains(plainStore, forms, mail, node);
+        store = decorated(plainStore, domains.directory(), config.credentialKeys(), clock);
         passwords =
                 new Passwords(
                         clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
@@ -124,6 +129,7 @@ public final class AccountService implements AutoCloseable {
                         store.directory(),
                         store.registry(),
                         forms,
+                        domains,
                         passwords,
                         accounts,
                         accounts.groups(),
@@ -148,10 +154,28 @@ public final class AccountService implements AutoCloseable {
                         new GroupAdministrationGrpcService(new Groups(store)));
     }
 
+    private HostedDomains domains(
+            AccountStore plain, NameForms forms, MailLifecycle mail, AccountEnvironment node) {
+        every(
+                DomainLimits.QUOTA_CHECK,
+                DomainLimits.QUOTA_CHECK,
+                node.threads(),
+                node.quotas()::check);
+        var directory = new EquivalentNames(plain.directory(), forms);
+        return new HostedDomains(
+                plain.registry(),
+                directory,
+                forms,
+                mail,
+                node.quotas(),
+                node.clock(),
+                node.random());
+    }
+
     private static AccountStore decorated(
-            AccountStore plain, NameForms forms, SealingKeys keys, Clock clock) {
+            AccountStore plain, AccountDirectory directory, SealingKeys keys, Clock clock) {
         return new AccountStore(
-                new EquivalentNames(plain.directory(), forms),
+                directory,
                 new SealedCredentials(plain.credentials(), keys),
                 plain.logins(),
                 plain.grants(),
@@ -223,13 +247,20 @@ public final class AccountService implements AutoCloseable {
         return scram;
     }
 
-    /** The store as all others must use it: it knows the forms of a name, and seals credentials. */
+    /**
+     * The store as all others must use it: it knows the forms of a name, keeps the limits of
+     * domains, and seals credentials.
+     */
     public AccountStore store() {
         return store;
     }
 
     public Accounts accounts() {
         return accounts;
+    }
+
+    public HostedDomains domains() {
+        return domains;
     }
 
     public Grants grants() {

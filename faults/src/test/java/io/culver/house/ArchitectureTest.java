@@ -179,7 +179,7 @@ class ArchitectureTest {
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
                         + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
-                        + "|SharingRecords)";
+                        + "|HostedDomains|SharingRecords)";
         check(
                 noClasses()
                         .that()

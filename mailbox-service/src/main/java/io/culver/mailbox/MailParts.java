@@ -93,7 +93,8 @@ final class MailParts {
         globalScripts =
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
-        settings = new MailSettings(accounts, owners, uidls, node.random());
+        settings =
+                new MailSettings(accounts, accountService.domains(), owners, uidls, node.random());
         restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         followed =
                 new FollowedAccounts(
@@ -102,6 +103,7 @@ final class MailParts {
                         store.messages(),
                         uidls,
                         accountStore.sharing(),
+                        accountService.domains(),
                         notices,
                         node.clock());
         objects =
@@ -146,7 +148,7 @@ final class MailParts {
                 new MailboxesGrpcService(owners, new AclIdentifiers(accountStore, threads), shared),
                 new FiltersGrpcService(owners, node.clock()),
                 new MaildropsGrpcService(owners, groups, uidls, streaming),
-                new QuotasGrpcService(owners, node.config().standardQuota()),
+                new QuotasGrpcService(owners),
                 new MessagesGrpcService(owners, groups, messages, streaming),
                 new ChangesGrpcService(owners, groups, watches, threads));
     }

@@ -2,6 +2,7 @@ package io.culver.mailbox;
 
 import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
+import io.culver.accounts.domains.StandardQuotas;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.grpc.AdministrationToken;
@@ -58,6 +59,7 @@ import java.util.random.RandomGenerator;
  */
 public final class MailboxService implements AutoCloseable {
     private final NodeThreads threads = new NodeThreads();
+    private final StandardQuotas quotas;
     private final AccountOwners owners;
     private final Optional<ObjectStorage> objects;
     private final Optional<SpamLearning> learning;
@@ -116,6 +118,7 @@ public final class MailboxService implements AutoCloseable {
         var node = NodeEnvironment.of(config, store, peers, threads, clock, random, meters);
         objects = node.objects();
         learning = node.spamLearning();
+        quotas = new StandardQuotas(store.accounts().registry(), clock);
         owners = owners(node, new OwnerMetrics(meters, tracer));
         expiry = node.expiry(owners);
         var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
@@ -182,6 +185,7 @@ public final class MailboxService implements AutoCloseable {
                                         config.retention(),
                                         LogBounds.STANDARD,
                                         config.standardQuota())
+                                .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
                                 .with(learning.isPresent() ? learning.get() : LogReceiver.NONE),
                         config.accountHeap());
         ResyncAccounts.afterLoss(store, store.accounts().directory(), all, node.random());
@@ -200,6 +204,7 @@ public final class MailboxService implements AutoCloseable {
                 new AccountEnvironment(
                         watches.sessions(),
                         node.peers().throttles(),
+                        quotas,
                         threads.calls(),
                         new Streaming(threads.calls()),
                         node.clock(),

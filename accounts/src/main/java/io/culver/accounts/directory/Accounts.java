@@ -32,7 +32,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Creates, finds and changes accounts. */
+/**
+ * Creates, finds and changes accounts. What adds an account to a domain fails with {@code LIMIT} if
+ * that has no room.
+ */
 public final class Accounts {
     private final AccountStore store;
     private final AccountDirectory directory;
@@ -178,10 +181,18 @@ public final class Accounts {
      */
     private boolean create(DirectoryEntry entry, Map<QuotaResource, QuotaSetting> quota) {
         AccountId account = entry.account();
+        directory.requireRoom(entry.login(), quota);
         mail.create(account, quota);
-        // After a retry, the store may find the entry that this call has added.
-        if (directory.add(entry) || names.isOf(entry.login(), account)) {
-            return true;
+        try {
+            // After a retry, the store may find the entry that this call has added.
+            if (directory.add(entry) || names.isOf(entry.login(), account)) {
+                return true;
+            }
+        } catch (MailException refusal) {
+            if (refusal.error() == MailError.LIMIT) {
+                mail.discard(account);
+            }
+            throw refusal;
         }
         mail.discard(account);
         return false;

@@ -68,6 +68,11 @@ public final class EquivalentNames implements AccountDirectory {
     }
 
     @Override
+    public Page page(Optional<LoginName> after, int limit) {
+        return all.page(after, limit);
+    }
+
+    @Override
     public void forEach(Consumer<DirectoryEntry> visitor) {
         all.forEach(visitor);
     }

@@ -20,6 +20,9 @@ public interface MailLifecycle {
     /** Those of the accounts whose mail exists and is not closed, also if it is damaged. */
     List<AccountId> existing(List<AccountId> accounts);
 
+    /** The quota settings of the account itself, also if it is closed. Does not load its mail. */
+    Map<QuotaResource, QuotaSetting> quotaSettings(AccountId account);
+
     /** With whom the account shares mailboxes; with nobody if it cannot be read. */
     Shares shares(AccountId account);
 

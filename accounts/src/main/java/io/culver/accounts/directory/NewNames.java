@@ -1,5 +1,7 @@
 package io.culver.accounts.directory;
 
+import io.culver.model.DomainName;
+import io.culver.model.DomainSpelling;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -26,6 +28,10 @@ public final class NewNames {
             Pattern.compile(
                     "\\p{IsArabic}\\u200C(?=\\p{IsArabic})|[\\p{Mn}&&[\\u0900-\\u0DFF]][\\u200C\\u200D]");
 
+    /** With A-labels. RFC 5321 §4.1.2 */
+    private static final Pattern DOMAIN =
+            Pattern.compile("(?!-)[-a-z0-9]{1,63}(?<!-)(\\.(?!-)[-a-z0-9]{1,63}(?<!-))*");
+
     private NewNames() {}
 
     /** Checks a login name, below which other users find the account's shared mailboxes. */
@@ -37,6 +43,16 @@ public final class NewNames {
                     "A login name is part of mailbox names: it and its parts between slashes cannot"
                             + " be empty, . or .., or have more than %d octets"
                                     .formatted(MailboxName.MAX_LEVEL_OCTETS));
+        }
+    }
+
+    /** Checks a domain that is added: it must be possible to send mail to it. */
+    public static void checkDomain(DomainName domain) {
+        checkVisible(new LoginName("@" + domain));
+        if (DomainSpelling.ascii(domain.value()).filter(DOMAIN.asMatchPredicate()).isEmpty()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "A domain consists of letters, digits and hyphens, with single dots between its parts");
         }
     }
 

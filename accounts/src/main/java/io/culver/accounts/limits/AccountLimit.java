@@ -14,7 +14,14 @@ public enum AccountLimit {
     HASHING_WAIT(MailError.UNAVAILABLE, "Too many logins at the moment; retry in 30 seconds"),
     ALIASES(MailError.LIMIT, "The account has too many aliases"),
     APP_PASSWORDS(MailError.LIMIT, "Too many app passwords"),
-    GROUPS(MailError.LIMIT, "The user is in too many groups");
+    GROUPS(MailError.LIMIT, "The user is in too many groups"),
+    DOMAIN_ACCOUNTS(MailError.LIMIT, "The domain would have too many accounts"),
+    DOMAIN_STORAGE(MailError.LIMIT, "The quotas of the domain's accounts would exceed its storage"),
+    DOMAIN_BUSY(
+            MailError.UNAVAILABLE, "The domain is busy with other changes; try again in a minute"),
+    DOMAIN_COUNTED(
+            MailError.UNAVAILABLE,
+            "The domain's accounts are being counted; wait until 'domain recount' has ended, or repeat it");
 
     private final MailError error;
     private final String text;
@@ -26,6 +33,11 @@ public enum AccountLimit {
 
     public MailException refusal() {
         return new LimitException(this, error, text);
+    }
+
+    /** A refusal that adds the figures. */
+    public MailException refusal(String details) {
+        return new LimitException(this, error, text + ": " + details);
     }
 
     /** A refusal that sheds load, with the time to wait. */

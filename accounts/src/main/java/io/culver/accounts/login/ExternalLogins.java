@@ -64,7 +64,8 @@ public final class ExternalLogins {
             try {
                 return accounts.findOrAdd(user.login());
             } catch (MailException e) {
-                throw e.error() == MailError.INVALID ? refusal(String.valueOf(e.getMessage())) : e;
+                boolean isRefused = e.error() == MailError.INVALID || e.error() == MailError.LIMIT;
+                throw isRefused ? refusal(String.valueOf(e.getMessage())) : e;
             }
         }
         return directory.find(user.login()).orElseThrow(() -> refusal("The user has no account"));

@@ -2,7 +2,11 @@ package io.culver.accounts.store;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -19,6 +23,39 @@ public interface AccountDirectory {
         /** Another account has one of the names. */
         TAKEN
     }
+
+    /**
+     * Some accounts of a list.
+     *
+     * @param next the position after which the next page begins; empty if this is the last
+     */
+    record Page(List<Entry> entries, Optional<LoginName> next) {
+        public Page {
+            entries = List.copyOf(entries);
+        }
+
+        /**
+         * An account in a page.
+         *
+         * @param position of the account in the list; may be a name that it has or had
+         */
+        public record Entry(LoginName position, DirectoryEntry entry) {}
+
+        /** The page of a store that was asked for {@code limit} entries. */
+        public static Page of(List<Entry> entries, int limit) {
+            return new Page(
+                    entries,
+                    entries.size() < limit
+                            ? Optional.empty()
+                            : Optional.of(entries.getLast().position));
+        }
+    }
+
+    /**
+     * Fails with {@code LIMIT} if the domain of a new name has no room for an account with these
+     * settings. That only saves work: {@link #add} and {@link #replace} decide, and can fail so.
+     */
+    default void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {}
 
     /** Adds an account. Returns false, and changes nothing, if one of its names is taken. */
     boolean add(DirectoryEntry entry);
@@ -47,6 +84,14 @@ public interface AccountDirectory {
      * is never deleted without a record. Returns false if no account has the name.
      */
     boolean delete(LoginName name, Instant time);
+
+    /**
+     * Up to {@code limit} accounts, in an order that the store decides. An account keeps its
+     * position if it is renamed.
+     *
+     * @param after a position; empty for the first page
+     */
+    Page page(Optional<LoginName> after, int limit);
 
     /** Visits all accounts, in no particular order and without loading them all at once. */
     void forEach(Consumer<DirectoryEntry> visitor);

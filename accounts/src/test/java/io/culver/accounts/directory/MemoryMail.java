@@ -16,6 +16,8 @@ final class MemoryMail implements MailLifecycle {
     private static final Duration RETENTION = Duration.ofDays(14);
 
     private final Set<AccountId> open = ConcurrentHashMap.newKeySet();
+    private final Map<AccountId, Map<QuotaResource, QuotaSetting>> quotas =
+            new ConcurrentHashMap<>();
     private final Clock clock;
 
     MemoryMail(Clock clock) {
@@ -25,6 +27,12 @@ final class MemoryMail implements MailLifecycle {
     @Override
     public void create(AccountId account, Map<QuotaResource, QuotaSetting> quota) {
         open.add(account);
+        quotas.put(account, quota);
+    }
+
+    @Override
+    public Map<QuotaResource, QuotaSetting> quotaSettings(AccountId account) {
+        return quotas.getOrDefault(account, Map.of());
     }
 
     @Override

@@ -171,7 +171,7 @@ final class GrantedLogins {
                 }
             }
         }
-        return page.build();
+        return page.setTotal(open.size()).build();
     }
 
     private void renewLater() {

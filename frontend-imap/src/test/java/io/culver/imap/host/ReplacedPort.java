@@ -36,6 +36,7 @@ public final class ReplacedPort {
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),
+                store.layout(),
                 store.onClose());
     }
 }

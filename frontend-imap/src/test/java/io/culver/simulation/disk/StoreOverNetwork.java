@@ -35,6 +35,7 @@ public final class StoreOverNetwork {
                 disk.store().accounts(),
                 disk.store().backup(),
                 disk.store().lostChanges(),
+                disk.store().layout(),
                 () -> {});
     }
 

@@ -190,11 +190,13 @@ public final class FollowRun {
     }
 
     private void save(long reservedUntil) {
+        AccountState next = account.state(stored.state().seq(), reservedUntil);
         stored =
-                whole.replace(
-                        stored,
-                        account.state(stored.state().seq(), reservedUntil),
-                        Head.Status.FOLLOWING);
+                services.domains()
+                        .changeQuota(
+                                entry,
+                                source.quota(),
+                                () -> whole.replace(stored, next, Head.Status.FOLLOWING));
         saved = services.clock().instant();
     }
 

@@ -1,5 +1,6 @@
 package io.culver.mailbox.follow;
 
+import io.culver.accounts.domains.HostedDomains;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.contents.AppendMessages;
@@ -24,6 +25,7 @@ public record FollowedAccounts(
         MessageStore messages,
         AccountUidls uidls,
         SharingRecords sharing,
+        HostedDomains domains,
         NewMailNotices notices,
         Clock clock) {
     /**
@@ -43,6 +45,9 @@ public record FollowedAccounts(
             throw new MailException(
                     MailError.CANNOT,
                     "The account has mail of its own: UIDs can be kept only in a new one");
+        }
+        if (!opens) { // so that a quota without room is refused before any mail is fetched
+            var _ = domains.changeQuota(entry, source.quota(), () -> stored);
         }
         return new FollowRun(this, entry, stored, source, opens);
     }

@@ -145,9 +145,8 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         var stream =
                 new WatchStream(
                         access,
-                        watches.begin(),
+                        watches.begin(CallingFrontEnd.current().shown()),
                         watches.sessions(),
-                        CallingFrontEnd.current().shown(),
                         new PacedObserver<>(responses));
         threads.execute(stream::send);
         return stream;

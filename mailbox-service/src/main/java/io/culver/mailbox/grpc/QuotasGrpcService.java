@@ -3,7 +3,6 @@ package io.culver.mailbox.grpc;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.Quota;
-import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
@@ -17,20 +16,15 @@ import io.grpc.stub.StreamObserver;
  */
 public final class QuotasGrpcService extends QuotasGrpc.QuotasImplBase {
     private final AccountOwners owners;
-    private final QuotaLimits standard;
 
-    /**
-     * @param standard the limits of accounts without their own
-     */
-    public QuotasGrpcService(AccountOwners owners, QuotaLimits standard) {
+    public QuotasGrpcService(AccountOwners owners) {
         this.owners = owners;
-        this.standard = standard;
     }
 
     @Override
     public void hasRoom(HasRoomRequest request, StreamObserver<HasRoomResponse> response) {
         AccountId account = IdCodec.accountId(request.getAccountId());
-        Quota quota = owners.owner(account).currentOutline().quota(standard);
+        Quota quota = owners.owner(account).outlinedQuota();
         boolean hasRoom =
                 fits(quota, QuotaResource.MESSAGE, 1)
                         && fits(quota, QuotaResource.STORAGE, Math.max(1, request.getOctets()));

@@ -45,18 +45,16 @@ final class WatchStream implements StreamObserver<WatchRequest> {
      * Serves a front end.
      *
      * @param sessions receives the front end's responses about sessions
-     * @param frontEnd the front end's name for operators
      */
     WatchStream(
             AccountAccess access,
             Watch watch,
             FrontEndSessions sessions,
-            String frontEnd,
             PacedObserver<WatchResponse> responses) {
         this.access = access;
         this.watch = watch;
         this.sessions = sessions;
-        this.frontEnd = frontEnd;
+        this.frontEnd = watch.frontEnd();
         this.responses = responses;
     }
 
@@ -143,7 +141,9 @@ final class WatchStream implements StreamObserver<WatchRequest> {
                         .map(it -> it.toBuilder().setFrontEnd(frontEnd).build())
                         .map(SessionCodec::decode)
                         .toList();
-        sessions.receive(watch, page.getQuery(), open, page.getNext());
+        Optional<Long> total = Optional.of(page.getTotal()).filter(_ -> page.hasTotal());
+        sessions.receive(
+                page.getQuery(), new FrontEndSessions.Page(watch, open, page.getNext(), total));
     }
 
     private static WatchResponse encode(Notice notice) {

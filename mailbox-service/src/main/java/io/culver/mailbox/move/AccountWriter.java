@@ -272,7 +272,10 @@ public final class AccountWriter {
                                     .filter(it -> it.account().equals(entry.account()))
                                     .isPresent();
         } catch (RuntimeException doubtful) {
-            leave(); // users may have logged in
+            if (!(doubtful instanceof MailException refusal
+                    && refusal.error() == MailError.LIMIT)) {
+                leave(); // users may have logged in
+            }
             throw doubtful;
         }
         if (!isOpen) {

@@ -225,8 +225,8 @@ public final class ObjectCommands {
                     }
                 });
         return new State(
-                environment.buckets().stream().map(Bucket::name).toList(),
-                environment.watch().trouble().map(Throwable::getMessage),
+                buckets(),
+                trouble(),
                 environment
                         .records()
                         .installation()
@@ -235,6 +235,16 @@ public final class ObjectCommands {
                 keepsRows(),
                 all.get(),
                 census);
+    }
+
+    /** The names of the buckets. */
+    public List<String> buckets() {
+        return environment.buckets().stream().map(Bucket::name).toList();
+    }
+
+    /** Why moving is paused, by the last check. Calls no bucket. */
+    public Optional<String> trouble() {
+        return environment.watch().trouble().map(Throwable::getMessage);
     }
 
     /** Why rows are not deleted; empty if they are. */

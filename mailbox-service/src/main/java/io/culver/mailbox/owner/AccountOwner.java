@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.MailboxChanges;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NotifyEvents;
+import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -231,7 +232,12 @@ public final class AccountOwner {
 
     /** Usage and limits, including all changes acknowledged before the call. */
     public Quota quota() {
-        return current().quota(environment.standardQuota());
+        return current().quota(environment.standardQuota(account));
+    }
+
+    /** As {@link #quota}, from the outline if the account is not loaded. */
+    public Quota outlinedQuota() {
+        return currentOutline().quota(environment.standardQuota(account));
     }
 
     /** The account if it is loaded. Never reads the store. */

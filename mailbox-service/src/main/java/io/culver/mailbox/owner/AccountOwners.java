@@ -145,6 +145,14 @@ public final class AccountOwners implements AutoCloseable {
                 .collect(Collectors.toMap(Map.Entry::getKey, it -> it.getValue().seq()));
     }
 
+    /**
+     * As {@link #quota}, with all changes. That is one read if the account has an outline. If it is
+     * not in memory, it does not stay there.
+     */
+    public Quota currentQuota(AccountId account) {
+        return owners.find(account).orElseGet(() -> newOwner(account)).outlinedQuota();
+    }
+
     private Quota storedQuota(AccountId account) {
         try {
             return head(account)

@@ -105,7 +105,8 @@ final class CheckpointReader {
                 : Optional.of(
                         new Quota(
                                 root.usage(),
-                                AccountState.limits(environment.standardQuota(), root.quota())));
+                                AccountState.limits(
+                                        environment.standardQuota(account), root.quota())));
     }
 
     /** The first email id that was not reserved at the checkpoint. */

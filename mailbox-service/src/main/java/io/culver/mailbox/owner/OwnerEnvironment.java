@@ -11,6 +11,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -20,7 +21,7 @@ import java.util.random.RandomGenerator;
  * @param random for ids and pauses; must be thread-safe
  * @param executor runs each task on a thread of its own, preferably a virtual one
  * @param standardRetention how long the past of accounts without a setting of their own is kept
- * @param standardQuota of accounts without settings of their own
+ * @param standardQuotas the limits of each account without its own settings; may read the store
  */
 public record OwnerEnvironment(
         AccountLog log,
@@ -34,7 +35,7 @@ public record OwnerEnvironment(
         OwnerMetrics metrics,
         Duration standardRetention,
         LogBounds bounds,
-        QuotaLimits standardQuota,
+        Function<AccountId, QuotaLimits> standardQuotas,
         LargestAccount largest,
         LogReceiver receiver) {
     /** With accounts as large as the heap of this process allows. */
@@ -63,7 +64,7 @@ public record OwnerEnvironment(
                 metrics,
                 standardRetention,
                 bounds,
-                standardQuota,
+                _ -> standardQuota,
                 new LargestAccount(HeapShare.OF_THIS_PROCESS.heap(), metrics),
                 LogReceiver.NONE);
     }
@@ -82,9 +83,32 @@ public record OwnerEnvironment(
                 metrics,
                 standardRetention,
                 bounds,
-                standardQuota,
+                standardQuotas,
                 largest,
                 other);
+    }
+
+    /** The same, with a standard quota that depends on the account. */
+    public OwnerEnvironment withQuotas(Function<AccountId, QuotaLimits> other) {
+        return new OwnerEnvironment(
+                log,
+                snapshots,
+                retentions,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                other,
+                largest,
+                receiver);
+    }
+
+    QuotaLimits standardQuota(AccountId account) {
+        return standardQuotas.apply(account);
     }
 
     UUID newId() {

@@ -4,11 +4,13 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.Superseded;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.FollowingMark;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Commit;
@@ -20,9 +22,13 @@ import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
@@ -52,12 +58,7 @@ public final class WholeState {
 
     /** Reads the account, whatever its status is. Fails with {@code NO_SUCH_ACCOUNT}. */
     public Stored read() {
-        Head head =
-                environment
-                        .log()
-                        .head(account)
-                        .orElseThrow(() ->
-                                new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+        Head head = head();
         if (!head.isFollowing()) {
             head.requireOpen();
         }
@@ -73,6 +74,53 @@ public final class WholeState {
             }
         }
         return new Stored(head, state);
+    }
+
+    /**
+     * The account's quota settings, whatever its status is, from the root of its checkpoint and the
+     * entries after that. Fails with {@code NO_SUCH_ACCOUNT}.
+     */
+    public Map<QuotaResource, QuotaSetting> quotaSettings() {
+        Head head = head();
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return quotaSettings(head);
+            } catch (MailException failure) {
+                Head now = head();
+                if (now.checkpoint().equals(head.checkpoint())) {
+                    throw failure;
+                }
+                if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
+                    throw DamagedAccounts.replaced();
+                }
+                head = now;
+            }
+        }
+    }
+
+    private Map<QuotaResource, QuotaSetting> quotaSettings(Head head) {
+        Map<QuotaResource, QuotaSetting> settings =
+                head.checkpoint()
+                        .map(it -> new CheckpointReader(account, environment).root(it).quota())
+                        .orElse(Map.of());
+        ModSeq seq = head.checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
+        var log = new LogReader(account, environment.log());
+        while (head.seq().isAfter(seq)) {
+            for (LogReader.Step step : log.after(seq, head)) {
+                if (step.entry().change() instanceof Change.QuotaChanged(var changed)) {
+                    settings = changed;
+                }
+                seq = step.seq();
+            }
+        }
+        return settings;
+    }
+
+    private Head head() {
+        return environment
+                .log()
+                .head(account)
+                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
     }
 
     /** Whether a deleted account followed another server. A damaged one did not. */

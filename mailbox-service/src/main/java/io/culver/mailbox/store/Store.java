@@ -3,6 +3,8 @@ package io.culver.mailbox.store;
 import io.culver.accounts.store.AccountStore;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
+import io.culver.storage.StoreLayout;
+import java.util.function.Supplier;
 
 /**
  * The ports of one store: those of the mail, and those of the accounts. Closing it waits for the
@@ -24,6 +26,7 @@ public record Store(
         AccountStore accounts,
         StoreBackup backup,
         LostChanges lostChanges,
+        Supplier<StoreLayout> layout,
         Runnable onClose)
         implements AutoCloseable {
 
@@ -43,6 +46,7 @@ public record Store(
                 accounts,
                 backup,
                 lostChanges,
+                layout,
                 onClose);
     }
 

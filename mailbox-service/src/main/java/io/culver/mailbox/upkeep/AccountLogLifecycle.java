@@ -107,6 +107,11 @@ public final class AccountLogLifecycle implements MailLifecycle {
     }
 
     @Override
+    public Map<QuotaResource, QuotaSetting> quotaSettings(AccountId account) {
+        return owners.wholeState(account).quotaSettings();
+    }
+
+    @Override
     public Shares shares(AccountId account) {
         try {
             return AclIdentifiers.shares(owners.owner(account).current());

@@ -1,6 +1,8 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
@@ -25,13 +27,19 @@ public final class MailSettings {
     private static final Duration RETENTION_MAX = Duration.ofDays(36_500);
 
     private final Accounts accounts;
+    private final HostedDomains domains;
     private final AccountOwners owners;
     private final AccountUidls uidls;
     private final RandomGenerator random;
 
     public MailSettings(
-            Accounts accounts, AccountOwners owners, AccountUidls uidls, RandomGenerator random) {
+            Accounts accounts,
+            HostedDomains domains,
+            AccountOwners owners,
+            AccountUidls uidls,
+            RandomGenerator random) {
         this.accounts = accounts;
+        this.domains = domains;
         this.owners = owners;
         this.uidls = uidls;
         this.random = random;
@@ -44,10 +52,17 @@ public final class MailSettings {
 
     /**
      * Changes quota settings; resources that are not named keep theirs. Fails with {@code
-     * NO_SUCH_ACCOUNT}.
+     * NO_SUCH_ACCOUNT}; {@code LIMIT} if its domain has not enough storage left.
      */
     public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
-        var _ = owners.owner(accounts.find(login)).execute(newOp(), new Request.SetQuota(settings));
+        DirectoryEntry entry = accounts.names().entry(login);
+        var _ =
+                domains.changeQuota(
+                        entry,
+                        settings,
+                        () ->
+                                owners.owner(entry.account())
+                                        .execute(newOp(), new Request.SetQuota(settings)));
     }
 
     /**

@@ -5,9 +5,11 @@ import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -40,7 +42,38 @@ public final class FrontEndSessions implements OpenSessions {
         this.watches = watches;
     }
 
-    private record Page(Watch sender, List<OpenSession> sessions, long next) {}
+    /**
+     * A response to {@link Notice.SessionsWanted}.
+     *
+     * @param next the cursor for the next page, or 0
+     * @param total all sessions of the front end, if it reports them
+     */
+    public record Page(Watch sender, List<OpenSession> sessions, long next, Optional<Long> total) {}
+
+    /**
+     * A connected front end.
+     *
+     * @param sessions empty if it did not respond, or is of a version that does not count them
+     */
+    public record FrontEnd(String name, boolean responds, Optional<Long> sessions) {}
+
+    /** The connected front ends, by one small response of each. */
+    public List<FrontEnd> frontEnds() {
+        List<Watch> connected = List.copyOf(watches);
+        Map<Watch, Optional<Long>> totals = new HashMap<>();
+        var _ =
+                ask(
+                        new SessionFilter.Named("none"),
+                        page -> totals.put(page.sender(), page.total()));
+        return connected.stream()
+                .filter(watches::contains)
+                .map(it ->
+                        new FrontEnd(
+                                it.frontEnd(),
+                                totals.containsKey(it),
+                                totals.getOrDefault(it, Optional.empty())))
+                .toList();
+    }
 
     @Override
     public void end(SessionFilter filter, SessionEndReason reason) {
@@ -49,6 +82,11 @@ public final class FrontEndSessions implements OpenSessions {
 
     @Override
     public int list(SessionFilter filter, Consumer<List<OpenSession>> sessions) {
+        return ask(filter, page -> sessions.accept(page.sessions()));
+    }
+
+    /** Returns the number of front ends that did not respond. */
+    private int ask(SessionFilter filter, Consumer<Page> responses) {
         long query = queries.incrementAndGet();
         BlockingQueue<Page> pages = new ArrayBlockingQueue<>(PAGES);
         waiting.put(query, pages);
@@ -60,7 +98,7 @@ public final class FrontEndSessions implements OpenSessions {
                 if (page == null) {
                     break;
                 }
-                sessions.accept(page.sessions());
+                responses.accept(page);
                 if (page.next() == 0) {
                     asked.remove(page.sender());
                 } else {
@@ -77,15 +115,11 @@ public final class FrontEndSessions implements OpenSessions {
         }
     }
 
-    /**
-     * Takes the response to {@link Notice.SessionsWanted}. Ignored if nobody waits for it any more.
-     *
-     * @param next the cursor for the next page, or 0
-     */
-    public void receive(Watch sender, long query, List<OpenSession> sessions, long next) {
+    /** Takes a response. Ignored if nobody waits for it any more. */
+    public void receive(long query, Page page) {
         BlockingQueue<Page> pages = waiting.get(query);
         if (pages != null) {
-            var _ = pages.offer(new Page(sender, sessions, next));
+            var _ = pages.offer(page);
         }
     }
 }

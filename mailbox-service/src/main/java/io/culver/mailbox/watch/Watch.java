@@ -34,6 +34,7 @@ public final class Watch implements AutoCloseable {
      */
     private static final int URGENT_NOTICES = 1_000;
 
+    private final String frontEnd;
     private final AccountOwners owners;
     private final WatchSchedule schedule;
     private final WatchMetrics metrics;
@@ -70,11 +71,13 @@ public final class Watch implements AutoCloseable {
      * @param onClose called once this is closed
      */
     Watch(
+            String frontEnd,
             AccountOwners owners,
             WatchSchedule schedule,
             Executor threads,
             WatchMetrics metrics,
             Consumer<Watch> onClose) {
+        this.frontEnd = frontEnd;
         this.owners = owners;
         this.schedule = schedule;
         unchecked = new CheckQueue(threads, schedule::retry);
@@ -254,6 +257,11 @@ public final class Watch implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** The front end's name for operators. */
+    public String frontEnd() {
+        return frontEnd;
     }
 
     int accounts() {

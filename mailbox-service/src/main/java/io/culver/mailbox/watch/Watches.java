@@ -49,9 +49,9 @@ public final class Watches {
         return open.stream().mapToInt(Watch::accounts).sum();
     }
 
-    /** Opens a watch for a front end. */
-    public Watch begin() {
-        Watch watch = new Watch(owners, schedule, threads, metrics, open::remove);
+    /** Opens a watch for the front end of this name. */
+    public Watch begin(String frontEnd) {
+        Watch watch = new Watch(frontEnd, owners, schedule, threads, metrics, open::remove);
         open.add(watch);
         if (isLeaving) {
             watch.leave();

@@ -362,6 +362,7 @@ final class ObjectSimulation {
                             it.accounts(),
                             it.backup(),
                             it.lostChanges(),
+                            it.layout(),
                             () -> {});
             var config =
                     new ObjectsConfig(

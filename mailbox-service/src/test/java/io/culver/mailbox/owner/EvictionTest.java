@@ -131,7 +131,7 @@ class EvictionTest {
     void checksOfWatchedAccountsLoadOnlyThoseThatHaveChanged() {
         List<AccountId> accounts = storedAccounts(3);
         var watches = new Watches(rig.node(HEAP), Runnable::run, new SimpleMeterRegistry());
-        try (Watch watch = watches.begin()) {
+        try (Watch watch = watches.begin("imap")) {
             long before = loads();
             accounts.forEach(it -> watch.subscribe(it, seq(it)));
             passAMinute(watches);

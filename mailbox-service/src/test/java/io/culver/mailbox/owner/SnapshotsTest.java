@@ -198,6 +198,7 @@ class SnapshotsTest {
                         it.accounts(),
                         it.backup(),
                         it.lostChanges(),
+                        it.layout(),
                         () -> {});
         new RestoredStore(loaded, it.accounts(), log, begun, Runnable::run)
                 .repairAll(

@@ -31,6 +31,7 @@ public final class ReplacedPort {
                 store.accounts(),
                 store.backup(),
                 store.lostChanges(),
+                store.layout(),
                 store.onClose());
     }
 }

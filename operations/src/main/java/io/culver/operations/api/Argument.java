@@ -16,6 +16,9 @@ public @interface Argument {
     /** Such as {@code --keep}. Arguments without one are given by their position. */
     String option() default "";
 
+    /** Another name of the option, such as {@code -l}. */
+    String shortOption() default "";
+
     /** What stands for the value in the help, such as {@code NAME}. */
     String label() default "";
 

@@ -1,5 +1,6 @@
 package io.culver.operations.api;
 
+import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.proto.log.AuditLine;
@@ -16,6 +17,11 @@ public record Audit(String action, String account, String newName, String group)
 
     public Audit withAccount(LoginName name) {
         return new Audit(action, name.value(), newName, group);
+    }
+
+    /** The domain stands in place of the account, as {@code @example.org}. */
+    public Audit withDomain(DomainName domain) {
+        return new Audit(action, "@" + domain, newName, group);
     }
 
     public Audit withNewName(LoginName name) {

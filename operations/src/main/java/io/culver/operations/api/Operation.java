@@ -29,6 +29,11 @@ public interface Operation<R extends Record> {
         return OperationType.of(this).description().task();
     }
 
+    /** What the command of a {@link Paged} operation runs with {@code --json}, if that shows more. */
+    default Operation<R> forJson() {
+        return this;
+    }
+
     /** Shows the result, in the process of the command. */
     void print(R result, Output out);
 

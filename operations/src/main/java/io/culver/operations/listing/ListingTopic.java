@@ -8,6 +8,7 @@ import java.util.List;
 public final class ListingTopic implements Topic {
     @Override
     public List<OperationType> operations() {
-        return List.of();
+        return List.of(
+                new OperationType(ListAccounts.class), new OperationType(FindAccounts.class));
     }
 }

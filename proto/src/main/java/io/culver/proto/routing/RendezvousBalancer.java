@@ -180,6 +180,7 @@ final class RendezvousBalancer extends LoadBalancer {
         // The picker first, as listeners of the ring make calls immediately.
         helper.updateBalancingState(
                 state, new Picker(candidates, routes, state, lastFailure, ring));
+        ring.found(nodes.keySet());
         ring.changed(routes);
     }
 

@@ -2,6 +2,7 @@ package io.culver.proto.routing;
 
 import io.culver.model.AccountId;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ public final class Ring {
     private final LongAdder losses = new LongAdder();
     private final boolean isWeighted;
     private volatile Routes routes;
+    private volatile Set<String> known = Set.of();
 
     Ring(Set<String> ready, boolean isWeighted) {
         this.isWeighted = isWeighted;
@@ -40,6 +42,17 @@ public final class Ring {
     /** The names of the ready nodes. */
     public Set<String> ready() {
         return routes.weights().keySet();
+    }
+
+    /** The names of all nodes of the target, also of those that are not ready. */
+    public Set<String> all() {
+        Set<String> all = new HashSet<>(known);
+        all.addAll(ready());
+        return all;
+    }
+
+    void found(Set<String> nodes) {
+        known = Set.copyOf(nodes);
     }
 
     /** The node that owns an account; empty if no node is ready. */

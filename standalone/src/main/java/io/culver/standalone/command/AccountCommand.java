@@ -104,16 +104,6 @@ public final class AccountCommand {
         return 0;
     }
 
-    @Command(
-            name = "list",
-            description = "Lists the login names of all accounts, in alphabetical order.")
-    int list(@Mixin AccountListing listing) {
-        try (AdministrationClient client = service.connect()) {
-            listing.print(client, out(), spec.commandLine().getErr());
-        }
-        return 0;
-    }
-
     @Command(name = "show", description = "Shows an account with its aliases and its usage.")
     int show(
             @Mixin AccountArgument account,

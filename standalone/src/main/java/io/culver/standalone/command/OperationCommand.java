@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -101,7 +102,8 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     private static ArgSpec option(Field field) {
-        return OptionSpec.builder(field.argument().option())
+        Stream<String> names = Stream.of(field.argument().shortOption(), field.argument().option());
+        return OptionSpec.builder(names.filter(it -> !it.isEmpty()).toArray(String[]::new))
                 .required(field.isRequired())
                 .paramLabel(label(field))
                 .description(field.argument().text())
@@ -127,7 +129,8 @@ final class OperationCommand implements Callable<Integer>, Output {
             var client = new OperationsClient(connection.channel());
             List<StoredFile> files = new ArrayList<>();
             try {
-                operations(path -> upload(client, path, files)).forEach(it -> run(client, it));
+                operations(path -> upload(client, path, files))
+                        .forEach(it -> run(client, it));
             } finally {
                 files.forEach(it -> client.run(new DeleteFile(it.value())));
             }
@@ -148,7 +151,7 @@ final class OperationCommand implements Callable<Integer>, Output {
         if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
         } else if (operation instanceof Paged) {
-            operation.print(Pages.joined(operation, client::run), this);
+            operation.print(Pages.joined(isJson() ? operation.forJson() : operation, client::run), this);
         } else {
             operation.print(client.run(operation), this);
         }

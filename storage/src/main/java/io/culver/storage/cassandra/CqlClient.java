@@ -9,13 +9,18 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.metadata.NodeState;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.StorageLimit;
+import io.culver.storage.StoreLayout;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
@@ -72,6 +77,29 @@ public final class CqlClient implements AutoCloseable {
             throw StorageLimit.SLOW_STORE.refusal();
         }
         return slow.timed(session.executeAsync(statement));
+    }
+
+    /** The nodes of all datacenters, as the driver knows them. Sends nothing. */
+    public StoreLayout layout() {
+        return new StoreLayout(
+                StoreLayout.Kind.CASSANDRA,
+                session.getMetadata().getNodes().values().stream()
+                        .map(CqlClient::describe)
+                        .toList());
+    }
+
+    private static StoreLayout.Node describe(Node node) {
+        String address =
+                node.getEndPoint().resolve() instanceof InetSocketAddress it
+                        ? it.getHostString() + ":" + it.getPort()
+                        : node.getEndPoint().toString();
+        boolean isDown =
+                node.getState() == NodeState.DOWN || node.getState() == NodeState.FORCED_DOWN;
+        return new StoreLayout.Node(
+                address,
+                Objects.toString(node.getDatacenter(), ""),
+                Objects.toString(node.getRack(), ""),
+                !isDown);
     }
 
     public PreparedStatement prepare(String cql) {

@@ -169,6 +169,15 @@ final class CassandraAccountDirectory implements AccountDirectory {
     }
 
     @Override
+    public Page page(Optional<LoginName> after, int limit) {
+        return Page.of(
+                accounts.after(after, limit).stream()
+                        .map(it -> new Page.Entry(it.key(), it.entry()))
+                        .toList(),
+                limit);
+    }
+
+    @Override
     public void forEach(Consumer<DirectoryEntry> visitor) {
         accounts.forEach(visitor);
     }

@@ -12,6 +12,7 @@ import io.culver.model.LoginName;
 import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -57,6 +58,17 @@ final class LoginTable {
             WHERE token(login) >= :first_token AND token(login) <= :last_token
             """;
 
+    private static final String LIST_FIRST =
+            """
+            SELECT login, account_id, password_hash, names, disabled FROM login LIMIT :most
+            """;
+
+    private static final String LIST_AFTER =
+            """
+            SELECT login, account_id, password_hash, names, disabled FROM login
+            WHERE token(login) > token(:login) LIMIT :most
+            """;
+
     private static final int PAGE_ROWS = 500;
 
     private final CqlClient client;
@@ -66,6 +78,8 @@ final class LoginTable {
     private final PreparedStatement select;
     private final PreparedStatement list;
     private final PreparedStatement listRange;
+    private final PreparedStatement listFirst;
+    private final PreparedStatement listAfter;
 
     LoginTable(CqlClient client) {
         this.client = client;
@@ -75,6 +89,8 @@ final class LoginTable {
         select = client.prepare(SELECT);
         list = client.prepare(LIST);
         listRange = client.prepare(LIST_RANGE);
+        listFirst = client.prepare(LIST_FIRST);
+        listAfter = client.prepare(LIST_AFTER);
     }
 
     /** An account and the key of its row. */
@@ -123,6 +139,18 @@ final class LoginTable {
 
     void forEach(Consumer<DirectoryEntry> visitor) {
         client.scan(list.bind().setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row)));
+    }
+
+    /** Up to {@code limit} rows in the order of their tokens, after that of a key. */
+    List<Keyed> after(Optional<LoginName> key, int limit) {
+        BoundStatement query =
+                key.map(it -> listAfter.bind().setString("login", it.value()))
+                        .orElseGet(listFirst::bind);
+        List<Keyed> rows = new ArrayList<>();
+        client.scan(
+                query.setInt("most", limit).setPageSize(PAGE_ROWS),
+                row -> rows.add(new Keyed(new LoginName(Columns.text(row, "login")), entry(row))));
+        return rows;
     }
 
     void forEachRow(Consumer<Keyed> visitor) {

@@ -216,6 +216,23 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
     }
 
     @Override
+    public Page page(Optional<LoginName> after, int limit) {
+        byte[] from = after.map(it -> next(key(it))).orElse(new byte[0]);
+        return Page.of(
+                database
+                        .scan(
+                                ColumnFamily.DIRECTORY,
+                                from,
+                                END,
+                                limit,
+                                EmbeddedAccountDirectory::decode)
+                        .stream()
+                        .map(it -> new Page.Entry(it.login(), withMore(it, SmallTable.ACCOUNT)))
+                        .toList(),
+                limit);
+    }
+
+    @Override
     public void forEach(Consumer<DirectoryEntry> visitor) {
         forEach(new byte[0], END, visitor);
     }

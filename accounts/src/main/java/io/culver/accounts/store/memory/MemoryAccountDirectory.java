@@ -7,6 +7,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -81,6 +82,19 @@ final class MemoryAccountDirectory implements AccountDirectory {
             });
             return found.isPresent();
         });
+    }
+
+    @Override
+    public Page page(Optional<LoginName> after, int limit) {
+        String start = after.map(LoginName::value).orElse("");
+        return Page.of(
+                locked(() -> new LinkedHashSet<>(entries.values())).stream()
+                        .filter(it -> it.account().toString().compareTo(start) > 0)
+                        .sorted(Comparator.comparing(it -> it.account().toString()))
+                        .limit(limit)
+                        .map(it -> new Page.Entry(new LoginName(it.account().toString()), it))
+                        .toList(),
+                limit);
     }
 
     @Override

@@ -62,6 +62,7 @@ public final class CassandraStore {
                 CassandraAccountStore.on(client),
                 StoreBackup.NONE,
                 LostChanges.NONE,
+                client::layout,
                 client::close);
     }
 }

@@ -2,6 +2,7 @@ package io.culver.mailbox.store.embedded;
 
 import io.culver.accounts.store.embedded.EmbeddedAccountStore;
 import io.culver.mailbox.store.Store;
+import io.culver.storage.StoreLayout;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.EmbeddedBackup;
 import io.culver.storage.embedded.EmbeddedConfig;
@@ -9,6 +10,7 @@ import io.culver.storage.embedded.NeedsBucketFormat;
 import io.culver.storage.embedded.Recovery;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /** A store in a local directory, for one process at a time. */
@@ -40,6 +42,7 @@ public final class EmbeddedStore {
                 EmbeddedAccountStore.in(database),
                 new EmbeddedBackup(database, needsBucket),
                 recovery,
+                () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, List.of()),
                 database::close);
     }
 

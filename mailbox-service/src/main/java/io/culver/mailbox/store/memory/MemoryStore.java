@@ -4,6 +4,8 @@ import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.store.Store;
 import io.culver.storage.LostChanges;
 import io.culver.storage.StoreBackup;
+import io.culver.storage.StoreLayout;
+import java.util.List;
 
 /** A store in maps, lost when the process ends: for tests, simulations and trying Culver out. */
 public final class MemoryStore {
@@ -25,6 +27,7 @@ public final class MemoryStore {
                 MemoryAccountStore.open(),
                 StoreBackup.NONE,
                 LostChanges.NONE,
+                () -> new StoreLayout(StoreLayout.Kind.MEMORY, List.of()),
                 () -> {});
     }
 }

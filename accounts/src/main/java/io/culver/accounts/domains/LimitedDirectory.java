@@ -1,0 +1,199 @@
+package io.culver.accounts.domains;
+
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.domain.Share;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A directory whose changes keep within the limits of domains, and keep their index. Every way by
+ * which an account gets or loses a login name ends here.
+ */
+final class LimitedDirectory implements AccountDirectory {
+    private static final Logger log = LoggerFactory.getLogger(LimitedDirectory.class);
+
+    private final AccountDirectory all;
+    private final NameForms forms;
+    private final DomainIndex index;
+    private final Bookkeeper books;
+    private final StandardQuotas quotas;
+
+    LimitedDirectory(
+            AccountDirectory all,
+            NameForms forms,
+            DomainIndex index,
+            Bookkeeper books,
+            StandardQuotas quotas) {
+        this.all = all;
+        this.forms = forms;
+        this.index = index;
+        this.books = books;
+        this.quotas = quotas;
+    }
+
+    @Override
+    public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {
+        forms.domainOf(login)
+                .filter(_ -> index.isKept())
+                .flatMap(books::settleAbandoned)
+                .flatMap(it -> it.refusalOfAnother(Share.of(quota)))
+                .filter(_ -> all.find(login).isEmpty())
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
+    }
+
+    @Override
+    public boolean add(DirectoryEntry entry) {
+        try {
+            return entering(entry, () -> all.add(entry));
+        } catch (MailException refusal) {
+            // Two first logins of a user must not fail because one of them takes the last place.
+            if (refusal.error() == MailError.LIMIT && all.find(entry.login()).isPresent()) {
+                return false;
+            }
+            throw refusal;
+        }
+    }
+
+    @Override
+    public Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
+        if (entry.login().equals(next.login())) {
+            return all.replace(entry, next);
+        }
+        Supplier<Outcome> write = () -> all.replace(entry, next);
+        if (forms.domainOf(entry.login()).equals(forms.domainOf(next.login()))) {
+            var change =
+                    Bookkeeper.Change.none(entry.account(), List.of(next.login(), entry.login()));
+            return changing(change, Optional.of(next), write);
+        }
+        // The old domain first: its reservation keeps the account's quota from changing.
+        Outcome outcome = leaving(entry, () -> entering(next, write));
+        if (outcome == Outcome.DONE) {
+            quotas.announceIfUsed();
+        }
+        return outcome;
+    }
+
+    @Override
+    public boolean delete(LoginName name, Instant time) {
+        return all.find(name)
+                .filter(entry -> leaving(entry, () -> all.delete(name, time)))
+                .isPresent();
+    }
+
+    private <T> T entering(DirectoryEntry entry, Supplier<T> write) {
+        var change =
+                new Bookkeeper.Change(
+                        entry.account(),
+                        List.of(entry.login()),
+                        _ -> books.shareOf(entry.account()));
+        return changing(change, Optional.of(entry), write);
+    }
+
+    private <T> T leaving(DirectoryEntry entry, Supplier<T> write) {
+        var change =
+                new Bookkeeper.Change(
+                        entry.account(), List.of(entry.login()), _ -> new Share.None());
+        return changing(change, Optional.empty(), write);
+    }
+
+    /**
+     * Writes a change whose names are in one domain.
+     *
+     * @param next the account with its new name, if it gets one
+     */
+    private <T> T changing(
+            Bookkeeper.Change change, Optional<DirectoryEntry> next, Supplier<T> write) {
+        Optional<DomainName> domain = forms.domainOf(change.names().getFirst());
+        if (domain.isEmpty()) {
+            return write.get();
+        }
+        boolean isIndexed = index.isKept();
+        try {
+            if (!isIndexed) {
+                return write.get();
+            }
+            next.map(DomainIndex.Name::of).ifPresent(index::add);
+            return books.within(domain.get(), change, write);
+        } finally {
+            finish(domain.get(), change, isIndexed);
+        }
+    }
+
+    private void finish(DomainName domain, Bookkeeper.Change change, boolean wasIndexed) {
+        try {
+            if (index.isKept()) {
+                change.names()
+                        .forEach(it -> index.update(new DomainIndex.Name(it, change.account())));
+                if (!wasIndexed) { // the first domain was added meanwhile
+                    books.count(
+                            domain,
+                            List.of(Bookkeeper.Change.none(change.account(), change.names())));
+                }
+            }
+        } catch (MailException failure) {
+            log.atWarn()
+                    .addKeyValue("account", change.account())
+                    .setCause(failure)
+                    .log("Index of domains may keep a name that no account has; lists skip it");
+        }
+    }
+
+    @Override
+    public Optional<DirectoryEntry> find(LoginName name) {
+        return all.find(name);
+    }
+
+    @Override
+    public Optional<DirectoryEntry> findQuickly(LoginName name) {
+        return all.findQuickly(name);
+    }
+
+    @Override
+    public Page page(Optional<LoginName> after, int limit) {
+        return all.page(after, limit);
+    }
+
+    @Override
+    public void forEach(Consumer<DirectoryEntry> visitor) {
+        all.forEach(visitor);
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
+        all.forEach(slice, visitor);
+    }
+
+    @Override
+    public void forEachDeletion(Consumer<Deletion> visitor) {
+        all.forEachDeletion(visitor);
+    }
+
+    @Override
+    public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
+        all.forEachDeletion(slice, visitor);
+    }
+
+    @Override
+    public void forgetDeletion(AccountId account) {
+        all.forgetDeletion(account);
+    }
+}

@@ -1,0 +1,62 @@
+package io.culver.operations.cluster;
+
+import io.culver.storage.StoreLayout;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster as one mailbox node sees it. All lists are in the order of their names.
+ *
+ * @param oneProcess whether all roles are in one process, which is then the only node of each kind
+ * @param frontEnds those of IMAP that are connected to this node, as all are to each
+ * @param bucket absent if none is configured
+ */
+public record ClusterState(
+        boolean oneProcess,
+        List<MailboxNode> mailboxNodes,
+        List<SearchNode> searchNodes,
+        List<FrontEnd> frontEnds,
+        StoreState store,
+        Optional<BucketState> bucket) {
+    public enum Readiness {
+        READY,
+        JOINING,
+        LEAVING,
+        DOWN
+    }
+
+    /**
+     * A mailbox node.
+     *
+     * @param weight from 0 to 100: its share of the accounts, compared with a node that is ready
+     * @param answering whether it has made this report
+     */
+    public record MailboxNode(String name, Readiness state, int weight, boolean answering) {}
+
+    public record SearchNode(String name, boolean ready) {}
+
+    /**
+     * A connected front end.
+     *
+     * @param sessions logins by IMAP, POP3 and ManageSieve; absent if it does not count them
+     */
+    public record FrontEnd(String name, boolean responds, Optional<Long> sessions) {}
+
+    /**
+     * The store.
+     *
+     * @param responds whether it has just answered a read
+     * @param nodes empty for a store in this process
+     */
+    public record StoreState(StoreLayout.Kind kind, boolean responds, List<StoreNode> nodes) {}
+
+    public record StoreNode(String name, String datacenter, String rack, boolean up) {}
+
+    /**
+     * The object storage for old mail.
+     *
+     * @param names two if there is a second copy
+     * @param trouble why moving mail is paused
+     */
+    public record BucketState(List<String> names, Optional<String> trouble) {}
+}

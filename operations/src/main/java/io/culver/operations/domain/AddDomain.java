@@ -1,0 +1,56 @@
+package io.culver.operations.domain;
+
+import io.culver.accounts.domain.DomainSettings;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.model.DomainName;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.Optional;
+
+/** Counts the accounts that the domain has already. */
+@Description(
+        name = "domain add",
+        right = Right.SYSTEM,
+        takesLong = true,
+        text = {
+            "Adds a domain, with a standard quota for its accounts and limits for all of them.",
+            "Its existing accounts must be within the limits. The first domain that is added takes longer, as all accounts are indexed. An interrupted command can be run again."
+        })
+public record AddDomain(
+        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain,
+        @Argument(option = "--display-name", label = "TEXT", text = DomainChange.DISPLAY_NAME)
+                Optional<String> displayName,
+        @Argument(option = "--storage", label = "OCTETS", text = DomainChange.STORAGE)
+                Optional<Amount> storage,
+        @Argument(option = "--messages", label = "COUNT", text = DomainChange.MESSAGES)
+                Optional<Amount> messages,
+        @Argument(option = "--mailboxes", label = "COUNT", text = DomainChange.MAILBOXES)
+                Optional<Amount> mailboxes,
+        @Argument(option = "--max-accounts", label = "COUNT", text = DomainChange.MAX_ACCOUNTS)
+                Optional<Amount> maxAccounts,
+        @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
+                Optional<Amount> maxStorage)
+        implements Operation<Domain> {
+    @Override
+    public Audit audit() {
+        return Audit.of("add-domain").withDomain(domain);
+    }
+
+    @Override
+    public Domain run(Services on) {
+        DomainSettings settings =
+                DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage)
+                        .applyTo(DomainSettings.NONE);
+        return Domain.of(domain, on.get(HostedDomains.class).add(domain, settings), on);
+    }
+
+    @Override
+    public void print(Domain added, Output out) {
+        out.line("domain %s added; accounts: %s", domain, added.accountsText());
+    }
+}

@@ -1,0 +1,61 @@
+package io.culver.operations.domain;
+
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.model.DomainName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.Optional;
+
+/** Only administrators of all domains change the limits. */
+@Description(
+        name = "domain set",
+        right = Right.ACCOUNTS,
+        text = {
+            "Changes the name shown, the standard quota or the limits of a domain, and shows it.",
+            "What is not given stays as it is. A change is refused if the domain's accounts would exceed its limits."
+        })
+public record ChangeDomain(
+        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain,
+        @Argument(option = "--display-name", label = "TEXT", text = DomainChange.DISPLAY_NAME)
+                Optional<String> displayName,
+        @Argument(option = "--storage", label = "OCTETS", text = DomainChange.STORAGE)
+                Optional<Amount> storage,
+        @Argument(option = "--messages", label = "COUNT", text = DomainChange.MESSAGES)
+                Optional<Amount> messages,
+        @Argument(option = "--mailboxes", label = "COUNT", text = DomainChange.MAILBOXES)
+                Optional<Amount> mailboxes,
+        @Argument(option = "--max-accounts", label = "COUNT", text = DomainChange.MAX_ACCOUNTS)
+                Optional<Amount> maxAccounts,
+        @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
+                Optional<Amount> maxStorage)
+        implements Operation<Domain> {
+    @Override
+    public Audit audit() {
+        return Audit.of("change-domain").withDomain(domain);
+    }
+
+    @Override
+    public Domain run(Services on) {
+        if ((maxAccounts.isPresent() || maxStorage.isPresent())
+                && !on.caller().rights().contains(Right.SYSTEM)) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "changing the limits of a domain needs the right system");
+        }
+        DomainChange change =
+                DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+        return Domain.of(domain, on.get(HostedDomains.class).set(domain, change::applyTo), on);
+    }
+
+    @Override
+    public void print(Domain changed, Output out) {
+        changed.print(out);
+    }
+}

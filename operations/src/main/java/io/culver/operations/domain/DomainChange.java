@@ -1,0 +1,63 @@
+package io.culver.operations.domain;
+
+import io.culver.accounts.domain.DomainSettings;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings that a command names. The others stay as they are. */
+record DomainChange(
+        Optional<String> displayName,
+        Map<QuotaResource, QuotaSetting> quota,
+        Optional<QuotaSetting> maxAccounts,
+        Optional<QuotaSetting> maxStorage) {
+    static final String DOMAIN = "The domain, such as example.org.";
+    static final String DISPLAY_NAME = "The name that is shown, such as that of a company.";
+    static final String STORAGE =
+            "The standard quota for the size of an account's mail: such as 5G, unlimited, or default.";
+    static final String MESSAGES = "The standard quota for the number of messages.";
+    static final String MAILBOXES = "The standard quota for the number of mailboxes.";
+    static final String MAX_ACCOUNTS = "The most accounts of the domain, or unlimited.";
+    static final String MAX_STORAGE =
+            "The most that the storage quotas of its accounts may add up to: such as 1T, or unlimited.";
+
+    /**
+     * @throws IllegalArgumentException if an amount is invalid
+     */
+    static DomainChange of(
+            Optional<String> displayName,
+            Optional<Amount> storage,
+            Optional<Amount> messages,
+            Optional<Amount> mailboxes,
+            Optional<Amount> maxAccounts,
+            Optional<Amount> maxStorage) {
+        Map<QuotaResource, QuotaSetting> quota = new EnumMap<>(QuotaResource.class);
+        storage.ifPresent(it -> quota.put(QuotaResource.STORAGE, it.of(QuotaResource.STORAGE)));
+        messages.ifPresent(it -> quota.put(QuotaResource.MESSAGE, it.of(QuotaResource.MESSAGE)));
+        mailboxes.ifPresent(it -> quota.put(QuotaResource.MAILBOX, it.of(QuotaResource.MAILBOX)));
+        return new DomainChange(
+                displayName,
+                quota,
+                maxAccounts.map(it -> it.of(QuotaResource.MAILBOX)),
+                maxStorage.map(it -> it.of(QuotaResource.STORAGE)));
+    }
+
+    DomainSettings applyTo(DomainSettings settings) {
+        Map<QuotaResource, QuotaSetting> all = new HashMap<>(settings.quota());
+        all.putAll(quota);
+        return new DomainSettings(
+                displayName.orElse(settings.displayName()),
+                all,
+                maxAccounts.map(DomainChange::limit).orElse(settings.maxAccounts()),
+                maxStorage.map(DomainChange::limit).orElse(settings.maxStorage()));
+    }
+
+    private static Optional<Long> limit(QuotaSetting setting) {
+        return setting instanceof QuotaSetting.AtMost(var amount)
+                ? Optional.of(amount)
+                : Optional.empty();
+    }
+}
