@@ -1,7 +1,7 @@
 # All configuration keys with their default values. A file for --config needs only the keys that it
 # changes. Unknown keys are refused at the start.
 culver:
-  # Which part of Culver this process runs: all, frontend-imap, lmtp, mailbox or search.
+  # Which part of Culver this process runs: all, frontend-imap, frontend-http, lmtp, mailbox or search.
   role: all
   # Where mail is stored: embedded (RocksDB in the data directory, for a single process), cassandra,
   # or memory (lost when the process ends).
@@ -49,7 +49,24 @@ culver:
     drain-seconds: 10
 
   http:
+    # Whether a process with all roles serves the HTTP API and the console. The role frontend-http always does.
+    enabled: false
+    # The address to listen on. Empty: that of IMAP.
+    address: ""
+    # One port for TLS and, from loopback only, for plain HTTP. 0 picks a free port.
+    port: 1443
+    # A certificate chain and its private key, in PEM. Empty: those of IMAP.
+    certificate: ""
+    key: ""
+    # Networks of reverse proxies, comma-separated. Their headers X-Forwarded-For and X-Forwarded-Proto are
+    # believed, so they may end TLS themselves.
+    trusted-proxies: ""
+    # The calls of one token at one front end. Further ones get the status 429.
+    calls-per-second: 100
+    # For mailbox nodes: private networks, comma-separated, in which callers may name receivers of events
+    # and servers to import from. Loopback is one, too.
     private-targets: ""
+
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,
     # logins and limits.

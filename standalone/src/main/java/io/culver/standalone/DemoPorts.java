@@ -39,7 +39,8 @@ public final class DemoPorts {
                         "--lmtp-port",
                         "--auth-port",
                         "--lookup-port",
-                        "--sieve-port")) {
+                        "--sieve-port",
+                        "--http-port")) {
             String address =
                     option.matches("--(lmtp|auth|lookup)-port")
                             ? "127.0.0.1"

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -49,23 +50,7 @@ public final class TrainingRun {
             var pair = SelfSignedCertificate.in(data, Clock.systemUTC().instant());
             WarmUp.serve(
                     data,
-                    Map.of(
-                            "culver.store",
-                            "embedded",
-                            "culver.imap.tls-port",
-                            0,
-                            "culver.imap.certificate",
-                            pair.certificate().toString(),
-                            "culver.imap.key",
-                            pair.key().toString(),
-                            "culver.lmtp.enabled",
-                            true,
-                            "culver.lmtp.port",
-                            0,
-                            "culver.sieve.enabled",
-                            true,
-                            "culver.sieve.port",
-                            0),
+                    settings(pair),
                     (account, imap, administration) -> {
                         runCommands(commands, data, account);
                         fillAsDemo(administration);
@@ -77,6 +62,19 @@ public final class TrainingRun {
             PathUtils.deleteDirectory(data);
         }
         System.exit(0); // threads of libraries may still run
+    }
+
+    private static Map<String, Object> settings(SelfSignedCertificate pair) {
+        Map<String, Object> keys = new HashMap<>();
+        keys.put("culver.store", "embedded");
+        keys.put("culver.imap.tls-port", 0);
+        keys.put("culver.imap.certificate", pair.certificate().toString());
+        keys.put("culver.imap.key", pair.key().toString());
+        for (String port : List.of("lmtp", "sieve", "http")) {
+            keys.put("culver." + port + ".enabled", true);
+            keys.put("culver." + port + ".port", 0);
+        }
+        return keys;
     }
 
     private static void fillAsDemo(AdministrationClient client) {

@@ -19,8 +19,10 @@ public record Response(int status, List<Map.Entry<String, String>> headers, Body
     /**
      * A body that is written after the headers were sent. Each write is sent at once, waits for a
      * slow client, and fails if the client has gone. If the writer fails, the response breaks off.
+     *
+     * @param end runs when the writer has ended, or when the client has gone, to stop it
      */
-    public record Streamed(Consumer<OutputStream> writer) implements Body {}
+    public record Streamed(Consumer<OutputStream> writer, Runnable end) implements Body {}
 
     public Response {
         headers = List.copyOf(headers);
@@ -35,8 +37,9 @@ public record Response(int status, List<Map.Entry<String, String>> headers, Body
         return of(status, type, text.getBytes(StandardCharsets.UTF_8));
     }
 
-    public static Response streamed(String type, Consumer<OutputStream> writer) {
-        return new Response(200, List.of(Map.entry("Content-Type", type)), new Streamed(writer));
+    public static Response streamed(String type, Consumer<OutputStream> writer, Runnable end) {
+        return new Response(
+                200, List.of(Map.entry("Content-Type", type)), new Streamed(writer, end));
     }
 
     /** RFC 9110 §15.4.4 */

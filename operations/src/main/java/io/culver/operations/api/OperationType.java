@@ -14,13 +14,18 @@ public record OperationType(Class<? extends Operation<?>> record) {
     /** The record that {@link Operation#run} returns. */
     @SuppressWarnings("unchecked") // the compiler has checked the declaration that is read here
     public static <R extends Record> Class<R> resultOf(Operation<R> operation) {
-        for (Type type : operation.getClass().getGenericInterfaces()) {
+        return (Class<R>) of(operation).result();
+    }
+
+    /** As {@link #resultOf}. */
+    public Class<?> result() {
+        for (Type type : record.getGenericInterfaces()) {
             if (type instanceof ParameterizedType declared
                     && declared.getRawType().equals(Operation.class)) {
-                return (Class<R>) declared.getActualTypeArguments()[0];
+                return (Class<?>) declared.getActualTypeArguments()[0];
             }
         }
-        throw new IllegalStateException(operation.getClass() + " must implement Operation itself");
+        throw new IllegalStateException(record + " must implement Operation itself");
     }
 
     public Description description() {

@@ -2,6 +2,7 @@ package io.culver.operations.api;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
@@ -61,7 +62,18 @@ public final class RecordJson {
             }
             return record;
         } catch (JsonProcessingException malformed) {
-            throw invalid(name, "not JSON: " + malformed.getOriginalMessage());
+            JsonLocation at = malformed.getLocation();
+            String place =
+                    at == null
+                            ? ""
+                            : " (line %d, column %d)".formatted(at.getLineNr(), at.getColumnNr());
+            throw invalid(
+                    name,
+                    "not JSON: "
+                            + malformed
+                                    .getOriginalMessage()
+                                    .replaceFirst(" \\((start marker|for \\w+ starting).*", "")
+                            + place);
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Octets;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
@@ -11,12 +12,11 @@ import io.culver.operations.api.OperationType;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.StoredFiles;
-import io.culver.proto.GrpcErrors;
+import io.culver.proto.OctetsCodec;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.DownloadRequest;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
-import io.culver.proto.mailbox.v1.RunResponse;
 import io.culver.proto.mailbox.v1.UploadRequest;
 import io.culver.proto.mailbox.v1.UploadResponse;
 import io.grpc.Channel;
@@ -30,12 +30,9 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -45,6 +42,9 @@ import java.util.function.Function;
  * {@code UNIMPLEMENTED} if the node's version cannot do it.
  */
 public final class OperationsClient {
+    /** A login can be delayed for 30 seconds before its password is checked. */
+    private static final Duration SILENCE = ServiceCalls.DEADLINE.multipliedBy(2);
+
     private final Function<String, Channel> nodes;
     private final Metadata headers;
 
@@ -75,9 +75,9 @@ public final class OperationsClient {
 
     /** Returns the last result. Long work is awaited, and ends if this call does. */
     public <R extends Record> R run(Operation<R> operation) {
-        var last = new AtomicReference<>("");
-        stream(operation, last::set);
-        return RecordJson.readResult(OperationType.resultOf(operation), last.get());
+        return RecordJson.readResult(
+                OperationType.resultOf(operation),
+                open(operation, false).last().orElseThrow().result());
     }
 
     /** Passes on each result that differs from the one before. */
@@ -95,36 +95,70 @@ public final class OperationsClient {
 
     /** Passes on each result as JSON. */
     public void stream(Operation<?> operation, Consumer<String> results) {
-        call(operation, false, it -> results.accept(it.getResult()));
+        open(operation, false).forEach(it -> results.accept(it.result()));
     }
 
     /** Starts an operation that {@link Operation#isTask}, and returns the task's number. */
     public long start(Operation<?> operation) {
-        var task = new AtomicLong();
-        call(operation, true, it -> task.set(it.getTask()));
-        return task.get();
+        return open(operation, true).last().orElseThrow().task();
     }
 
-    private void call(Operation<?> operation, boolean asTask, Consumer<RunResponse> responses) {
-        Description description = OperationType.of(operation).description();
+    /**
+     * A result as JSON, or the number of a task.
+     *
+     * @param task 0 with a result
+     */
+    public record Reply(String result, long task) {}
+
+    /**
+     * Sends arguments as a client wrote them. The node checks them, and starts long work as a task.
+     */
+    public Replies<Reply> open(OperationType type, String arguments) {
+        Optional<Operation<?>> operation;
+        try {
+            operation = Optional.of(RecordJson.readArguments(type, arguments));
+        } catch (MailException _) {
+            operation = Optional.empty(); // the node refuses it, after the token, and logs that
+        }
+        return open(type, arguments, operation, true);
+    }
+
+    private Replies<Reply> open(Operation<?> operation, boolean asTask) {
+        return open(
+                OperationType.of(operation),
+                RecordJson.write(operation),
+                Optional.of(operation),
+                asTask);
+    }
+
+    /** Calls about a user go to the node that counts their wrong passwords. */
+    private Replies<Reply> open(
+            OperationType type,
+            String arguments,
+            Optional<Operation<?>> operation,
+            boolean asTask) {
+        Description description = type.description();
         boolean isLong =
                 description.takesLong() || description.reportsProgress() || description.task();
         var request =
                 RunRequest.newBuilder()
                         .setOperation(description.name())
-                        .setArguments(RecordJson.write(operation))
+                        .setArguments(arguments)
                         .setAsTask(asTask);
         String key =
-                Field.valuesOf(operation, "account").stream()
+                operation.stream()
+                        .flatMap(it -> Field.valuesOf(it, "account").stream())
                         .filter(LoginName.class::isInstance)
                         .map(it -> ((LoginName) it).unicode().value())
                         .findFirst()
-                        .orElse(description.name());
-        takeAll(
-                stub(key, operation.audit().action()).run(request.build()),
-                isLong ? ServiceCalls.SILENCE : ServiceCalls.DEADLINE,
+                        .orElse(String.valueOf(arguments.hashCode()));
+        String action =
+                operation.map(it -> it.audit().action()).orElse(type.name().replace(' ', '-'));
+        return new Replies<>(
+                stub(key, action).run(request.build()),
+                isLong ? ServiceCalls.SILENCE : SILENCE,
                 description.reads(),
-                responses);
+                it -> new Reply(it.getResult(), it.getTask()));
     }
 
     /** Stores a file, for an argument. Reads the stream to its end. */
@@ -139,9 +173,10 @@ public final class OperationsClient {
             } while (call.write(request.build(), ServiceCalls.UPLOAD.toSeconds(), TimeUnit.SECONDS)
                     && piece.length > 0);
             call.halfClose();
-            var key = new AtomicReference<>("");
-            takeAll(call, ServiceCalls.UPLOAD, false, it -> key.set(it.getFile()));
-            return new StoredFile(key.get());
+            return new Replies<>(
+                            call, ServiceCalls.UPLOAD, false, it -> new StoredFile(it.getFile()))
+                    .last()
+                    .orElseThrow();
         } catch (StatusException e) {
             throw ServiceCalls.changeFailed(e);
         } catch (InterruptedException _) {
@@ -153,26 +188,34 @@ public final class OperationsClient {
         }
     }
 
-    /** Writes a stored file to the stream that {@code target} opens for it. Does not close that. */
-    public void download(StoredFile file, Function<StoredFiles.Entry, OutputStream> target) {
-        List<OutputStream> opened = new ArrayList<>(1);
-        var request = DownloadRequest.newBuilder().setFile(file.value()).build();
-        takeAll(
-                stub(file.value(), "download-file").download(request),
-                ServiceCalls.UPLOAD,
-                true,
-                piece -> {
-                    if (opened.isEmpty()) {
-                        opened.add(
-                                target.apply(
-                                        new StoredFiles.Entry(piece.getName(), piece.getSize())));
-                    }
-                    try {
-                        piece.getOctets().writeTo(opened.getFirst());
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+    /** A file whose octets have yet to be read. */
+    public record Download(StoredFiles.Entry entry, Replies<Octets> pieces) {
+        /** Does not close the stream. */
+        public void writeTo(OutputStream out) {
+            pieces.forEach(piece -> {
+                try {
+                    out.write(piece.toArray());
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+    }
+
+    /** Opens the stored file with this key. */
+    public Download download(String key) {
+        var call =
+                stub(key, "download-file")
+                        .download(DownloadRequest.newBuilder().setFile(key).build());
+        var head =
+                new Replies<>(
+                        call,
+                        SILENCE,
+                        true,
+                        it -> new StoredFiles.Entry(it.getName(), it.getSize()));
+        return new Download(
+                head.next().orElseThrow(),
+                new Replies<>(call, SILENCE, true, it -> OctetsCodec.decode(it.getOctets())));
     }
 
     private OperationsGrpc.OperationsBlockingV2Stub stub(String key, String action) {
@@ -181,32 +224,5 @@ public final class OperationsClient {
         all.put(CallHeaders.ACTION, action);
         return OperationsGrpc.newBlockingV2Stub(nodes.apply(key))
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(all));
-    }
-
-    /** If a change gets no answer, its outcome is unknown. */
-    private static <R> void takeAll(
-            BlockingClientCall<?, R> call,
-            Duration silence,
-            boolean isRead,
-            Consumer<R> responses) {
-        try {
-            for (R next = call.read(silence.toSeconds(), TimeUnit.SECONDS);
-                    next != null;
-                    next = call.read(silence.toSeconds(), TimeUnit.SECONDS)) {
-                responses.accept(next);
-            }
-        } catch (StatusException e) {
-            throw isRead
-                    ? GrpcErrors.fromRead(GrpcErrors.unchecked(e))
-                    : ServiceCalls.changeFailed(e);
-        } catch (InterruptedException _) {
-            throw ServiceCalls.interrupted(call);
-        } catch (TimeoutException _) {
-            throw new MailException(
-                    isRead ? MailError.UNAVAILABLE : MailError.OUTCOME_UNKNOWN,
-                    "the service stopped responding");
-        } finally {
-            call.cancel("the receiver has ended", null);
-        }
     }
 }

@@ -2,6 +2,11 @@ package io.culver.standalone.command;
 
 import io.culver.file.PrivateFiles;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.access.AddAdministrator;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.log.QuietLog;
 import io.culver.standalone.server.CulverServer;
@@ -14,7 +19,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,6 +38,7 @@ import picocli.CommandLine.Spec;
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final String DOMAIN = "culver.accounts.default-domain";
+    private static final LoginName ADMINISTRATOR = new LoginName("demo-administrator");
     private static final String PASSWORD_LETTERS = "abcdefghjkmnpqrstuvwxyz23456789";
     private static final int PASSWORD_LENGTH = 14;
 
@@ -66,7 +74,8 @@ public final class DemoCommand implements Callable<Integer> {
             out.println();
             String domain = String.valueOf(keys.get(DOMAIN));
             String address = login.contains("@") || domain.isEmpty() ? login : login + "@" + domain;
-            new DemoWelcome(login, password, address).print(server, out);
+            String token = token(server, keys, data.resolve("demo-token"));
+            new DemoWelcome(login, password, address, token).print(server, out);
             server.warmUpInBackground();
         }
         return foreground.run();
@@ -92,6 +101,31 @@ public final class DemoCommand implements Callable<Integer> {
         return isAdded || isKnown ? password : "";
     }
 
+    /**
+     * Returns the token of the demo's administrator; empty without HTTP.
+     *
+     * @param kept has it for the next demo with this directory
+     */
+    private static String token(CulverServer server, Map<String, Object> keys, Path kept)
+            throws IOException {
+        if (server.http().isEmpty()) {
+            return "";
+        }
+        try (AdministrationClient client = Foreground.administration(server, keys)) {
+            var add =
+                    new AddAdministrator(ADMINISTRATOR, List.of(), false, false, Optional.empty());
+            PrivateFiles.write(
+                    kept,
+                    TextForms.format(new OperationsClient(client.channel()).run(add).token())
+                            + "\n");
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.ALREADY_EXISTS) {
+                throw refusal;
+            }
+        }
+        return Files.exists(kept) ? Files.readString(kept).strip() : "TOKEN";
+    }
+
     private Map<String, Object> keys(Path data) throws IOException {
         var pair = SelfSignedCertificate.in(data, Clock.systemUTC().instant());
         Map<String, Object> keys = new HashMap<>();
@@ -103,6 +137,8 @@ public final class DemoCommand implements Callable<Integer> {
         keys.put("culver.lmtp.port", 0);
         keys.put("culver.sieve.enabled", true);
         keys.put("culver.sieve.port", 0);
+        keys.put("culver.http.enabled", true);
+        keys.put("culver.http.port", 0);
         keys.putAll(options.keys());
         keys.put("culver.data", data.toString());
         keys.put("culver.imap.certificate", pair.certificate().toString());

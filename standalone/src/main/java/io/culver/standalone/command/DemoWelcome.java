@@ -4,6 +4,7 @@ import io.culver.imap.ImapFrontend;
 import io.culver.model.HostPort;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.Pop3Ports;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,8 +14,9 @@ import java.net.InetSocketAddress;
  *
  * @param password empty if it is not known; curl asks for it then
  * @param address for which the account gets mail
+ * @param token of an administrator, for HTTP
  */
-record DemoWelcome(String login, String password, String address) {
+record DemoWelcome(String login, String password, String address, String token) {
 
     void print(CulverServer server, PrintWriter out) {
         ImapFrontend imap =
@@ -28,6 +30,9 @@ record DemoWelcome(String login, String password, String address) {
                 "  IMAP      %s port %d with TLS",
                 tls.getAddress().getHostAddress(), tls.getPort());
         imap.address().ifPresent(at -> out.printf(", or port %d with STARTTLS", at.getPort()));
+        server.pop3()
+                .flatMap(Pop3Ports::tlsAddress)
+                .ifPresent(at -> out.printf("%n  POP3      %s with TLS", text(at)));
         server.lmtp()
                 .ifPresent(at ->
                         out.printf(
@@ -39,12 +44,19 @@ record DemoWelcome(String login, String password, String address) {
                         out.printf("%n  Lookup    %s checks addresses for Postfix", text(at)));
         server.scripts()
                 .ifPresent(at -> out.printf("%n  Sieve     %s takes mail filters", text(at)));
+        server.http()
+                .ifPresent(at -> out.printf("%n  Console   %s/%n  token     %s", url(at), token));
         out.printf("%n  (the certificate is self-signed: your client must accept it)%n%n");
 
         String curl = "curl -k --user " + word(password.isEmpty() ? login : login + ":" + password);
         out.printf("Read mail:%n%n  %s %s%n", curl, word("imaps://" + text(tls) + "/"));
         out.printf("  %s 'imaps://%s/INBOX;MAILINDEX=1'%n%n", curl, text(tls));
         server.lmtp().ifPresent(at -> printSending(at.address(), out));
+        server.http()
+                .ifPresent(at ->
+                        out.printf(
+                                "Steer it:%n%n  curl -k -H 'Authorization: Bearer %s' %s%n%n",
+                                token, word(url(at) + "/api/v1/account/list")));
         out.printf("Ctrl-C stops it.%n");
     }
 
@@ -58,6 +70,11 @@ record DemoWelcome(String login, String password, String address) {
                 isAscii ? "" : " SMTPUTF8",
                 word("RCPT TO:<" + address + ">"),
                 word("telnet://" + text(lmtp)));
+    }
+
+    private static String url(InetSocketAddress http) {
+        return (reachable(http).getAddress().isLoopbackAddress() ? "http://" : "https://")
+                + text(http);
     }
 
     private static String text(InetSocketAddress listening) {

@@ -99,6 +99,7 @@ final class Foreground {
         server.pop3().ifPresent(this::print);
         server.lmtp().ifPresent(lmtp -> out.printf("LMTP on %s%n", lmtp.address()));
         server.scripts().ifPresent(at -> out.printf("ManageSieve on %s%n", at));
+        server.http().ifPresent(at -> out.printf("HTTP on %s%n", at));
         out.flush();
     }
 

@@ -38,7 +38,7 @@ public final class ServeCommand implements Callable<Integer> {
             names = "--role",
             paramLabel = "ROLE",
             description =
-                    "The part that this process runs: all, frontend-imap, lmtp, mailbox or search.")
+                    "The part that this process runs: all, frontend-imap, frontend-http, lmtp, mailbox or search.")
     private @Nullable String role;
 
     @Option(

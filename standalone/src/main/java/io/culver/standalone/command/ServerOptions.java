@@ -72,6 +72,12 @@ final class ServerOptions {
     @Nullable Integer sievePort;
 
     @Option(
+            names = "--http-port",
+            paramLabel = "N",
+            description = "Serves the HTTP API and the console on this port; 0 picks a free one.")
+    @Nullable Integer httpPort;
+
+    @Option(
             names = "--account",
             paramLabel = "NAME",
             description = "An account to add, unless it exists.")
@@ -106,6 +112,8 @@ final class ServerOptions {
         put(keys, "culver.lookup.port", lookupPort);
         put(keys, "culver.sieve.enabled", sievePort == null ? null : true);
         put(keys, "culver.sieve.port", sievePort);
+        put(keys, "culver.http.enabled", httpPort == null ? null : true);
+        put(keys, "culver.http.port", httpPort);
         put(keys, "culver.imap.insecure-plaintext-login", insecurePlaintextLogin ? true : null);
         return keys;
     }

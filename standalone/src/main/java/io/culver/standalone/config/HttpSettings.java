@@ -9,7 +9,23 @@ import java.util.stream.Stream;
 
 /** The HTTP front end. */
 @Singleton
-public record HttpSettings(@Property(name = "culver.http.private-targets") String privateTargets) {
+public record HttpSettings(
+        @Property(name = "culver.http.enabled") boolean enabled,
+        @Property(name = "culver.http.address") String address,
+        @Property(name = "culver.http.port") int port,
+        @Property(name = "culver.http.certificate") String certificate,
+        @Property(name = "culver.http.key") String key,
+        @Property(name = "culver.http.trusted-proxies") String trustedProxies,
+        @Property(name = "culver.http.calls-per-second") int callsPerSecond,
+        @Property(name = "culver.http.private-targets") String privateTargets) {
+    public List<Network> proxies() {
+        return networks("culver.http.trusted-proxies", trustedProxies);
+    }
+
+    public int checkedCallsPerSecond() {
+        return NumberRange.atLeast(1, "culver.http.calls-per-second", callsPerSecond);
+    }
+
     /**
      * Where receivers of events and other servers may be.
      *

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 public enum Role {
     ALL("all"),
     FRONTEND_IMAP("frontend-imap"),
+    FRONTEND_HTTP("frontend-http"),
     LMTP("lmtp"),
     MAILBOX("mailbox"),
     SEARCH("search");

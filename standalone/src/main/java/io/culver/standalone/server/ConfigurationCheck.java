@@ -29,6 +29,8 @@ public final class ConfigurationCheck {
             settings.readAll();
             checkData(Path.of(settings.server().data()));
             Stores.check(settings);
+            var _ = Addresses.of("culver.http.port", "127.0.0.1", settings.http().port());
+            harmless.put("culver.http.port", 0);
             harmless.putAll(MtaQuestions.harmless(settings));
             Buckets.open(settings.objects(), Clock.systemUTC())
                     .ifPresent(it -> it.buckets().forEach(Bucket::close));

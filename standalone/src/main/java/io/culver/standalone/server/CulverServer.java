@@ -72,6 +72,7 @@ public final class CulverServer implements AutoCloseable {
             case MAILBOX -> mailbox.startNode();
             case SEARCH -> search.startNode();
             case FRONTEND_IMAP -> frontends.startImap(neededNodes(ProcessRole.FRONTEND_IMAP));
+            case FRONTEND_HTTP -> HttpRole.start(process, neededNodes(ProcessRole.FRONTEND_HTTP));
             case LMTP -> {
                 Nodes nodes = neededNodes(ProcessRole.LMTP);
                 frontends.startLmtp(nodes);
@@ -145,6 +146,9 @@ public final class CulverServer implements AutoCloseable {
             frontends.startLmtp(mailboxNode);
         }
         new MtaQuestions(process).start(mailboxNode);
+        if (settings.http().enabled()) {
+            HttpRole.start(process, mailboxNode);
+        }
     }
 
     private Nodes inProcessNode(String name) {
@@ -190,6 +194,11 @@ public final class CulverServer implements AutoCloseable {
     /** The LMTP server, if this process has one. */
     public Optional<LmtpFrontend> lmtp() {
         return frontends.lmtp();
+    }
+
+    /** Where this process serves the HTTP API and the console, if it does. */
+    public Optional<InetSocketAddress> http() {
+        return Optional.ofNullable(process.listening().get(HttpRole.NAME));
     }
 
     /** Where this process checks the logins at MTAs, if it has a port for that. */

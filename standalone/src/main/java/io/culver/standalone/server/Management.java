@@ -73,7 +73,8 @@ final class Management implements AutoCloseable {
         return switch (Role.parse(settings.server().role())) {
             case ALL, MAILBOX -> List.of(SERVING, STORE);
             case SEARCH -> List.of(SERVING);
-            case FRONTEND_IMAP, LMTP -> List.of(SERVING, settings.mailbox().target());
+            case FRONTEND_IMAP, FRONTEND_HTTP, LMTP ->
+                    List.of(SERVING, settings.mailbox().target());
         };
     }
 

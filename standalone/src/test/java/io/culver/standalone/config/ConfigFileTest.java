@@ -39,6 +39,7 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
+              http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, spam-header: s, spam-score-max: 7.5, virus-header: v}
@@ -256,6 +257,8 @@ class ConfigFileTest {
                             "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                     settings.imap());
             assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
+            assertEquals(
+                    new HttpSettings(true, "ha", 443, "hc", "hk", "tp", 5, "pt"), settings.http());
             assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
             assertEquals(new SieveSettings(true, 25), settings.sieve());
             assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());

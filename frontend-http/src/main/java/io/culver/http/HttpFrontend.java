@@ -1,0 +1,105 @@
+package io.culver.http;
+
+import io.culver.http.api.Api;
+import io.culver.http.api.OpenApi;
+import io.culver.http.api.Problems;
+import io.culver.http.console.Console;
+import io.culver.http.web.Backend;
+import io.culver.http.web.CallRates;
+import io.culver.http.web.HttpLimits;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.http.web.Site;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Network;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.proto.routing.Nodes;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Timer;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Creates the objects of the HTTP front end, and passes each request to the API or the console. */
+public final class HttpFrontend implements Site {
+    private static final Logger log = LoggerFactory.getLogger(HttpFrontend.class);
+
+    private final Site api;
+    private final Site console;
+    private final CallRates pages;
+    private final MeterRegistry meters;
+    private final AtomicReference<Optional<Response>> openApi =
+            new AtomicReference<>(Optional.empty());
+
+    /** Limits each token to this many calls a second. */
+    public HttpFrontend(Nodes mailbox, int callsPerSecond, Clock clock, MeterRegistry meters) {
+        Backend backend =
+                (request, token) -> OperationsClient.of(mailbox::ofKey, token, request.client());
+        this.api = new Api(backend, callsPerSecond, clock);
+        this.console = new Console(backend, clock);
+        this.pages = new CallRates(HttpLimits.PAGES_PER_SECOND, clock);
+        this.meters = meters;
+    }
+
+    @Override
+    public Response answer(Request request) {
+        boolean isApi =
+                request.path().startsWith("/api/") || request.path().equals("/openapi.json");
+        Timer.Sample time = Timer.start(meters);
+        Response response = guarded(request, isApi).with("X-Content-Type-Options", "nosniff");
+        time.stop(
+                meters.timer(
+                        "culver_http_seconds",
+                        "part",
+                        isApi ? "api" : "console",
+                        "status",
+                        String.valueOf(response.status())));
+        return isApi
+                ? response.with("Cache-Control", "no-store")
+                        .with(
+                                "Content-Security-Policy",
+                                "default-src 'none'; frame-ancestors 'none'")
+                : response;
+    }
+
+    private Response guarded(Request request, boolean isApi) {
+        try {
+            if (request.path().startsWith("/api/")) {
+                return api.answer(request);
+            }
+            if (!pages.take(Network.ofClient(request.client().getAddress()).toString())) {
+                return Problems.tooManyRequests("too many requests from this address");
+            }
+            return isApi ? openApi() : console.answer(request);
+        } catch (MailException refusal) {
+            return Problems.of(refusal);
+        } catch (StatusRuntimeException e) {
+            return e.getStatus().getCode() == Status.Code.UNIMPLEMENTED
+                    ? Problems.of(
+                            new MailException(
+                                    MailError.UNAVAILABLE,
+                                    "a mailbox node has an earlier version: finish the upgrade"))
+                    : fault(e);
+        } catch (RuntimeException e) {
+            return fault(e);
+        }
+    }
+
+    private static Response fault(RuntimeException cause) {
+        log.atError().setCause(cause).log("HTTP request failed unexpectedly");
+        return Problems.of(500, "INTERNAL", "a fault of Culver: its log has the cause");
+    }
+
+    /** Made when it is first requested. */
+    private Response openApi() {
+        return openApi.updateAndGet(it ->
+                        it.or(() ->
+                                Optional.of(Response.of(200, "application/json", OpenApi.text()))))
+                .orElseThrow();
+    }
+}

@@ -1,0 +1,202 @@
+package io.culver.http.api;
+
+import io.culver.http.web.Backend;
+import io.culver.http.web.CallRates;
+import io.culver.http.web.HttpLimits;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.http.web.Site;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Network;
+import io.culver.operations.api.Field;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.grpc.OperationsClient.Reply;
+import io.culver.operations.grpc.Replies;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The routes below {@code /api/}. They take tokens, and never cookies. */
+public final class Api implements Site {
+    private static final Pattern BEARER = Pattern.compile("(?i)Bearer +(\\S+) *");
+
+    /** What programs send with JSON, or by default. Any other body is a file. */
+    private static final Pattern NO_FILE =
+            Pattern.compile("(?i)application/(json|x-www-form-urlencoded) *(;.*)?");
+
+    private final Map<String, Route> routes =
+            Route.all().stream().collect(Collectors.toMap(Route::path, it -> it));
+    private final Backend backend;
+    private final CallRates byToken;
+    private final CallRates wrongTokens;
+
+    /** Limits each token to this many calls a second. */
+    public Api(Backend backend, int callsPerSecond, Clock clock) {
+        this.backend = backend;
+        this.byToken = new CallRates(callsPerSecond, clock);
+        this.wrongTokens = new CallRates(HttpLimits.WRONG_TOKENS_PER_SECOND, clock);
+    }
+
+    @Override
+    public Response answer(Request request) {
+        Optional<String> token =
+                request.header("authorization")
+                        .map(BEARER::matcher)
+                        .filter(Matcher::matches)
+                        .map(it -> it.group(1));
+        String address = Network.ofClient(request.client().getAddress()).toString();
+        if (wrongTokens.isSpent(address) && token.filter(byToken::isKnown).isEmpty()) {
+            return Problems.tooManyRequests(
+                    "too many calls without a valid token from this address");
+        }
+        if (token.isPresent() && !byToken.take(token.get())) {
+            return Problems.tooManyRequests(
+                    "a token may make " + byToken.perSecond() + " calls a second");
+        }
+        try {
+            return route(request, backend.client(request, token));
+        } catch (MailException refusal) {
+            if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
+                var _ = wrongTokens.take(address);
+                token.ifPresent(byToken::forget);
+            }
+            return Problems.of(refusal);
+        }
+    }
+
+    private Response route(Request request, OperationsClient client) {
+        Route route = routes.get(request.path());
+        String method =
+                switch (request.path()) {
+                    case Route.UPLOAD -> "POST";
+                    case Route.DOWNLOAD -> "GET";
+                    default -> route == null ? "" : route.method();
+                };
+        if (method.isEmpty()) {
+            return Problems.of(404, "NO_SUCH_ROUTE", "no such route: /openapi.json lists them");
+        }
+        if (!method.equals(request.method())) {
+            return Problems.of(405, "WRONG_METHOD", "this route takes " + method)
+                    .with("Allow", method);
+        }
+        if (route != null) {
+            return call(route, arguments(route, request, client), client);
+        }
+        return method.equals("GET")
+                ? download(request, client)
+                : Response.of(
+                        200,
+                        Json.TYPE,
+                        Json.write(Json.object("file", upload(request, "name", client)), false));
+    }
+
+    private static String arguments(Route route, Request request, OperationsClient client) {
+        if (request.method().equals("GET")) {
+            return QueryArguments.toJson(route.type(), request.query());
+        }
+        Optional<String> file =
+                route.file()
+                        .map(Field::name)
+                        .filter(it ->
+                                request.query().containsKey(it)
+                                        || request.header("content-type")
+                                                .filter(NO_FILE.asMatchPredicate().negate())
+                                                .isPresent());
+        if (file.isPresent()) {
+            Map<String, List<String>> query = new LinkedHashMap<>(request.query());
+            query.put(file.get(), List.of(upload(request, file.get(), client).value()));
+            return QueryArguments.toJson(route.type(), query);
+        }
+        String body = text(request.octets(HttpLimits.JSON_OCTETS));
+        if (!body.isBlank() && !request.query().isEmpty()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "give the arguments in the body or in the query, not in both");
+        }
+        return body.isBlank() ? QueryArguments.toJson(route.type(), request.query()) : body;
+    }
+
+    private static String text(byte[] octets) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(octets))
+                    .toString()
+                    .replaceFirst("^\uFEFF", "");
+        } catch (CharacterCodingException _) {
+            throw new MailException(MailError.INVALID, "the body is not in UTF-8");
+        }
+    }
+
+    private static Response call(Route route, String arguments, OperationsClient client) {
+        Replies<Reply> replies = client.open(route.type(), arguments);
+        Reply reply = replies.next().orElseThrow();
+        if (route.isStream()) {
+            return Response.streamed(
+                    "application/x-ndjson", out -> stream(reply, replies, out), replies::close);
+        }
+        Reply last = replies.last().orElse(reply);
+        return last.task() == 0
+                ? Response.of(200, Json.TYPE, last.result() + "\n")
+                : Response.of(202, Json.TYPE, Json.write(Json.object("task", last.task()), false))
+                        .with("Location", Route.PREFIX + "task/show?task=" + last.task());
+    }
+
+    private static void stream(Reply first, Replies<Reply> others, OutputStream out) {
+        try {
+            for (Optional<Reply> next = Optional.of(first);
+                    next.isPresent();
+                    next = others.next()) {
+                write(out, (next.get().result() + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        } catch (MailException refusal) {
+            write(out, Problems.line(refusal).getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    private static void write(OutputStream out, byte[] octets) {
+        try {
+            out.write(octets);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static StoredFile upload(
+            Request request, String nameArgument, OperationsClient client) {
+        try {
+            return client.upload(
+                    request.query().getOrDefault(nameArgument, List.of("upload")).getFirst(),
+                    request.body());
+        } catch (IOException _) {
+            throw new MailException(MailError.INVALID, "the body is incomplete");
+        }
+    }
+
+    private static Response download(Request request, OperationsClient client) {
+        OperationsClient.Download file =
+                client.download(request.query().getOrDefault("file", List.of("")).getFirst());
+        String name =
+                URLEncoder.encode(file.entry().name(), StandardCharsets.UTF_8)
+                        .replace("+", "%20")
+                        .replace("*", "%2A");
+        return Response.streamed("application/octet-stream", file::writeTo, file.pieces()::close)
+                .with(
+                        "Content-Disposition",
+                        "attachment; filename*=UTF-8''" + name); // RFC 6266 §4.3
+    }
+}

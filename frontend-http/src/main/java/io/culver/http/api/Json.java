@@ -1,0 +1,61 @@
+package io.culver.http.api;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Writes maps, lists, texts, numbers and truth values as JSON. RFC 8259 */
+final class Json {
+    static final String TYPE = "application/json";
+
+    private static final JsonFactory FACTORY = new JsonFactory();
+
+    private Json() {}
+
+    /** An object that keeps the order of its names, which alternate with their values. */
+    static Map<String, Object> object(Object... namesAndValues) {
+        Map<String, Object> object = new LinkedHashMap<>();
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            object.put((String) namesAndValues[i], namesAndValues[i + 1]);
+        }
+        return object;
+    }
+
+    static String write(Object value, boolean isIndented) {
+        var text = new StringWriter();
+        try (JsonGenerator json = FACTORY.createGenerator(text)) {
+            write(isIndented ? json.useDefaultPrettyPrinter() : json, value);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text + "\n";
+    }
+
+    private static void write(JsonGenerator json, Object value) throws IOException {
+        switch (value) {
+            case Boolean truth -> json.writeBoolean(truth);
+            case Number number -> json.writeNumber(number.toString());
+            case Map<?, ?> object -> {
+                json.writeStartObject();
+                for (var field : object.entrySet()) {
+                    json.writeFieldName(field.getKey().toString());
+                    write(json, field.getValue());
+                }
+                json.writeEndObject();
+            }
+            case List<?> many -> {
+                json.writeStartArray();
+                for (Object each : many) {
+                    write(json, each);
+                }
+                json.writeEndArray();
+            }
+            default -> json.writeString(value.toString());
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.culver.http.api;
+
+import io.culver.operations.api.Field;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.RawJson;
+import io.culver.operations.api.TextForms;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The JSON schemas of arguments and results. Their names become classes of generated clients. */
+final class Schemas {
+    private final Map<String, Object> named = new TreeMap<>();
+
+    Map<String, Object> all() {
+        return named;
+    }
+
+    static String typeName(Class<?> type) {
+        if (type == boolean.class || type == Boolean.class) {
+            return "boolean";
+        }
+        if (List.of(int.class, Integer.class, long.class, Long.class).contains(type)) {
+            return "integer";
+        }
+        return TextForms.has(type) ? "string" : "object";
+    }
+
+    /** Defines a schema, and returns a reference to it. */
+    Map<String, Object> define(String name, Map<String, Object> schema) {
+        named.put(name, schema);
+        return Json.object("$ref", "#/components/schemas/" + name);
+    }
+
+    Map<String, Object> ofRecord(String name, Class<?> record, boolean isResult) {
+        Map<String, Object> properties = new LinkedHashMap<>();
+        List<String> required = new ArrayList<>();
+        for (Field field : Field.allOf(record)) {
+            Map<String, Object> schema = ofField(name, field, isResult);
+            if (Operation.class.isAssignableFrom(record) && !schema.containsKey("$ref")) {
+                schema.put("description", field.argument().text());
+            }
+            properties.put(field.name(), schema);
+            if (isResult ? !field.isOptional() : field.isRequired()) {
+                required.add(field.name());
+            }
+        }
+        Map<String, Object> schema = Json.object("type", "object", "properties", properties);
+        if (!required.isEmpty()) {
+            schema.put("required", required);
+        }
+        if (!isResult) {
+            schema.put("additionalProperties", false);
+        }
+        return define(name, schema);
+    }
+
+    Map<String, Object> ofField(String parent, Field field, boolean isResult) {
+        Map<String, Object> one =
+                ofValue(parent + OpenApi.capitalized(field.name()), field.type(), isResult);
+        return field.isList() ? Json.object("type", "array", "items", one) : one;
+    }
+
+    private Map<String, Object> ofValue(String name, Class<?> type, boolean isResult) {
+        String typeName = typeName(type);
+        if (typeName.equals("object") && type != RawJson.class) {
+            return ofRecord(name, type, isResult);
+        }
+        Map<String, Object> schema = Json.object("type", typeName);
+        if (typeName.equals("integer")) {
+            schema.put("format", type == int.class || type == Integer.class ? "int32" : "int64");
+        } else if (type == Instant.class || type == Duration.class) {
+            schema.put("format", type == Instant.class ? "date-time" : "duration");
+        } else if (type == RawJson.class) {
+            schema.put("additionalProperties", true);
+        } else if (type.isEnum()) {
+            // A generated client would refuse the values that later versions add to a result.
+            schema.put(
+                    isResult ? "x-extensible-enum" : "enum",
+                    Stream.of(type.getEnumConstants()).map(TextForms::format).toList());
+        }
+        return schema;
+    }
+}

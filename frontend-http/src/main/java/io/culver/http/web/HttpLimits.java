@@ -1,0 +1,28 @@
+package io.culver.http.web;
+
+import java.time.Duration;
+
+/** The bounds of the HTTP front end. */
+public final class HttpLimits {
+    /** The arguments of a call: enough for the largest Sieve script. */
+    public static final int JSON_OCTETS = 3 * 1024 * 1024;
+
+    /** Calls of one address that are refused for their token. Each costs a read of the store. */
+    public static final int WRONG_TOKENS_PER_SECOND = 20;
+
+    /** Requests of one address for the console, which may be those of a whole office. */
+    public static final int PAGES_PER_SECOND = 200;
+
+    /** Tokens and addresses whose calls are counted: about 200 octets each. */
+    static final int COUNTED = 50_000;
+
+    public static final int CONNECTIONS = 10_000;
+
+    /** Of one address, unless it is a trusted proxy. */
+    public static final int CONNECTIONS_OF_ADDRESS = 500;
+
+    /** The time for a client to send the head of its next request, or the next part of a body. */
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private HttpLimits() {}
+}

@@ -1,0 +1,70 @@
+package io.culver.standalone.server.netty;
+
+import io.culver.http.web.Site;
+import io.culver.imap.netty.Certificates;
+import io.culver.model.Network;
+import io.micronaut.context.ApplicationContext;
+import io.micronaut.http.server.netty.NettyEmbeddedServer;
+import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;
+import io.micronaut.http.server.netty.configuration.NettyHttpServerConfiguration;
+import io.micronaut.runtime.ApplicationConfiguration;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A second server of Micronaut, beside that for management. {@link SiteFilter} answers for it. */
+public final class HttpPort implements AutoCloseable {
+    /** A client that sends no request is disconnected much earlier, by {@link HttpConnections}. */
+    private static final Duration IDLE = Duration.ofHours(1);
+
+    private final NettyEmbeddedServer server;
+    private final HttpConnections connections;
+    private final InetSocketAddress address;
+
+    /**
+     * How the port treats its clients.
+     *
+     * @param proxies whose headers X-Forwarded-For and X-Forwarded-Proto are believed
+     */
+    public record Config(
+            InetSocketAddress address,
+            Optional<Certificates> certificates,
+            List<Network> proxies,
+            Duration patience) {
+        boolean isProxy(InetAddress peer) {
+            return proxies.stream().anyMatch(it -> it.contains(peer));
+        }
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @throws ServerStartupException if the address cannot be used
+     */
+    public HttpPort(ApplicationContext context, Config config, Site site) {
+        var settings =
+                new NettyHttpServerConfiguration(context.getBean(ApplicationConfiguration.class));
+        settings.setHost(config.address().getAddress().getHostAddress());
+        settings.setPort(config.address().getPort());
+        settings.setMaxRequestSize(Long.MAX_VALUE); // each route has its own limit
+        settings.setMaxInitialLineLength(16 * 1024);
+        settings.setRequestDecompressionEnabled(false);
+        settings.setIdleTimeout(IDLE);
+        connections = new HttpConnections(config, site);
+        server = context.getBean(NettyEmbeddedServerFactory.class).build(settings);
+        server.register(connections);
+        address = new InetSocketAddress(config.address().getAddress(), server.start().getPort());
+    }
+
+    public InetSocketAddress address() {
+        return address;
+    }
+
+    @Override
+    public void close() {
+        var _ = server.stopServerOnly();
+        connections.closeAll();
+    }
+}

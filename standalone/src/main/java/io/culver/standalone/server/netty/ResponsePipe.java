@@ -1,0 +1,106 @@
+package io.culver.standalone.server.netty;
+
+import io.culver.http.web.Response;
+import io.culver.model.Octets;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+
+/** Passes what a writer writes to the server, which reads it as the client takes it. */
+final class ResponsePipe extends InputStream {
+    private static final Octets END = Octets.EMPTY;
+
+    private final BlockingQueue<Octets> pieces = new ArrayBlockingQueue<>(2);
+    private final Response.Streamed body;
+    private final Channel channel;
+    private final ChannelFutureListener onClose = _ -> close();
+    private final Thread writer = Thread.ofVirtual().unstarted(this::write);
+    private ByteBuffer piece = ByteBuffer.allocate(0);
+    private volatile boolean isOver;
+
+    ResponsePipe(Response.Streamed body, Channel channel) {
+        this.body = body;
+        this.channel = channel;
+        writer.start();
+        channel.closeFuture().addListener(onClose);
+    }
+
+    private void write() {
+        try {
+            body.writer()
+                    .accept(
+                            new OutputStream() {
+                                @Override
+                                public void write(int octet) throws IOException {
+                                    write(new byte[] {(byte) octet}, 0, 1);
+                                }
+
+                                @Override
+                                public void write(byte[] octets, int offset, int length)
+                                        throws IOException {
+                                    if (length > 0) {
+                                        put(
+                                                Octets.wrap(
+                                                        Arrays.copyOfRange(
+                                                                octets, offset, offset + length)));
+                                    }
+                                }
+                            });
+            put(END);
+        } catch (IOException | RuntimeException _) {
+            var _ = channel.close(); // so the client knows that the body is incomplete
+        } finally {
+            body.end().run();
+        }
+    }
+
+    private void put(Octets octets) throws IOException {
+        try {
+            pieces.put(octets);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("the client has gone");
+        }
+    }
+
+    @Override
+    public int read() throws IOException {
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] octets, int offset, int length) throws IOException {
+        if (!piece.hasRemaining() && !isOver) {
+            try {
+                piece = pieces.take().asReadOnlyBuffer();
+            } catch (InterruptedException _) {
+                Thread.currentThread().interrupt();
+                throw new InterruptedIOException();
+            }
+        }
+        if (!piece.hasRemaining()) {
+            close();
+            return -1;
+        }
+        int count = Math.min(length, piece.remaining());
+        piece.get(octets, offset, count);
+        return count;
+    }
+
+    /** Stops the writer, and wakes the reader. */
+    @Override
+    public void close() {
+        isOver = true;
+        channel.closeFuture().removeListener(onClose);
+        writer.interrupt();
+        var _ = pieces.offer(END);
+    }
+}
