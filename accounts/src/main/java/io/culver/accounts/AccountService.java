@@ -11,6 +11,8 @@ import io.culver.accounts.directory.Groups;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.Recipients;
+import io.culver.accounts.directory.RecordedNames;
+import io.culver.accounts.directory.RecordingDirectory;
 import io.culver.accounts.directory.SharedWithAnyone;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.accounts.grpc.AdmissionGrpcService;
@@ -70,6 +72,7 @@ public final class AccountService implements AutoCloseable {
     private final Throttle throttle;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
+    private final RecordedNames names;
     private final List<Object> parts;
     private final List<BindableService> forNodes;
     private final List<BindableService> forOperators;
@@ -88,6 +91,7 @@ public final class AccountService implements AutoCloseable {
         Clock clock = node.clock();
         RandomGenerator random = node.random();
         var forms = new NameForms(config.defaultDomain());
+        names = new RecordedNames(plainStore.registry(), plainStore.directory(), forms, clock);
         domains = domains(plainStore, forms, mail, node);
         store = decorated(plainStore, domains.directory(), config.credentialKeys(), clock);
         passwords =
@@ -161,7 +165,8 @@ public final class AccountService implements AutoCloseable {
                 DomainLimits.QUOTA_CHECK,
                 node.threads(),
                 node.quotas()::check);
-        var directory = new EquivalentNames(plain.directory(), forms);
+        var directory =
+                new EquivalentNames(new RecordingDirectory(plain.directory(), names), forms);
         return new HostedDomains(
                 plain.registry(),
                 directory,
@@ -261,6 +266,14 @@ public final class AccountService implements AutoCloseable {
 
     public HostedDomains domains() {
         return domains;
+    }
+
+    public RecordedNames names() {
+        return names;
+    }
+
+    public LoginHistory loginHistory() {
+        return logins;
     }
 
     public Grants grants() {

@@ -179,7 +179,7 @@ class ArchitectureTest {
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
                         + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
-                        + "|HostedDomains|SharingRecords)";
+                        + "|HostedDomains|RecordedNames|LoginHistory|Registry|SharingRecords)";
         check(
                 noClasses()
                         .that()
@@ -230,6 +230,7 @@ class ArchitectureTest {
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
         home("com.nimbusds..", "..oidc..");
+        home("org.apache.hc..", "io.culver.operations.event..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
         home("software.amazon..", "..s3..");

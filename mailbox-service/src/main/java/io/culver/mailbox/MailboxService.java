@@ -4,6 +4,9 @@ import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.domains.StandardQuotas;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.mailbox.event.EventEnvironment;
+import io.culver.mailbox.event.Feeds;
+import io.culver.mailbox.event.Receivers;
 import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.DialoguesGrpcService;
@@ -26,6 +29,7 @@ import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.spam.SpamLearning;
+import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
@@ -63,6 +67,7 @@ public final class MailboxService implements AutoCloseable {
     private final AccountOwners owners;
     private final Optional<ObjectStorage> objects;
     private final Optional<SpamLearning> learning;
+    private final Feeds events;
     private final MailExpiry expiry;
     private final Watches watches;
     private final DialogueFollowers dialogues;
@@ -71,6 +76,9 @@ public final class MailboxService implements AutoCloseable {
     private final Function<Nodes, BindableService> searchAdministration;
     private final GuardedServices services;
     private final List<Object> parts = new ArrayList<>();
+
+    /** They need the owners, which notify them. */
+    private volatile LogReceiver receivers = LogReceiver.NONE;
 
     /**
      * Creates the service. No account is loaded yet.
@@ -131,8 +139,8 @@ public final class MailboxService implements AutoCloseable {
         IndexCopies indexCopies = node.indexCopies();
         accounts = accounts(node, identities, indexCopies);
         var mail = new MailParts(node, accounts, owners, textSearch, indexCopies);
+        events = startReceivers(node.events(owners, accounts, workload));
         startSweeping(node, indexCopies, background);
-        startLearning(workload);
         var forNodes = new ArrayList<>(mail.forNodes(watches));
         forNodes.addAll(accounts.forNodes());
         forNodes.add(sweeping(config));
@@ -186,7 +194,8 @@ public final class MailboxService implements AutoCloseable {
                                         LogBounds.STANDARD,
                                         config.standardQuota())
                                 .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
-                                .with(learning.isPresent() ? learning.get() : LogReceiver.NONE),
+                                .with((account, entries) ->
+                                        receivers.beforeCommit(account, entries)),
                         config.accountHeap());
         ResyncAccounts.afterLoss(store, store.accounts().directory(), all, node.random());
         return all;
@@ -219,21 +228,25 @@ public final class MailboxService implements AutoCloseable {
         threads.every(Duration.ofSeconds(1), announcements::tick);
     }
 
-    private void startLearning(Workload workload) {
-        learning.ifPresent(it ->
-                it.start(
-                        owners,
-                        threads.calls(),
-                        workload.inBackground(Runnable::run),
-                        threads::pause));
+    private Feeds startReceivers(EventEnvironment node) {
+        var feeds = new Feeds(node);
+        parts.addAll(List.of(feeds, new Receivers(node, feeds)));
+        receivers = learning.map(it -> it.and(feeds)).orElse(feeds);
+        learning.ifPresent(it -> it.start(owners, node.threads(), node.background(), node.pause()));
+        return feeds;
+    }
+
+    private void resume(AccountId account, int receiver) {
+        if (receiver == LogPositions.Receiver.SPAM_FILTER.number()) {
+            learning.ifPresent(it -> it.resume(account));
+        } else {
+            events.resume(account, receiver);
+        }
     }
 
     private SweepingGrpcService sweeping(MailboxServiceConfig config) {
         return new SweepingGrpcService(
-                this::sweep,
-                account -> learning.ifPresent(it -> it.resume(account)),
-                config.sweptPerSecond() > 0,
-                objects.isPresent());
+                this::sweep, this::resume, config.sweptPerSecond() > 0, objects.isPresent());
     }
 
     /** Deletes what is beyond the retention, and empties Trash and Junk. */
@@ -316,6 +329,7 @@ public final class MailboxService implements AutoCloseable {
     public void leave() {
         watches.leave();
         dialogues.leave();
+        events.leave();
     }
 
     /**
@@ -327,6 +341,7 @@ public final class MailboxService implements AutoCloseable {
         unfollowPeers.run();
         threads.stopBackgroundWork();
         learning.ifPresent(SpamLearning::close);
+        events.close();
         objects.ifPresent(ObjectStorage::close);
         owners.close();
         accounts.close();

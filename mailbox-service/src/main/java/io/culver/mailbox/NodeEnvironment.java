@@ -1,8 +1,10 @@
 package io.culver.mailbox;
 
+import io.culver.accounts.AccountService;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.event.EventEnvironment;
 import io.culver.mailbox.expiry.MailExpiry;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.objects.ObjectStorage;
@@ -14,6 +16,7 @@ import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.spam.SpamLearning;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.work.Workload;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.util.Optional;
@@ -84,6 +87,23 @@ record NodeEnvironment(
                 .map(it ->
                         new SpamLearning(
                                 it, store.positions(), contents, peers, clock, random, meters));
+    }
+
+    EventEnvironment events(AccountOwners owners, AccountService accounts, Workload workload) {
+        return new EventEnvironment(
+                owners,
+                store.messages(),
+                store.positions(),
+                accounts.store().registry(),
+                accounts.names(),
+                accounts.loginHistory(),
+                peers,
+                threads.calls(),
+                workload.inBackground(Runnable::run),
+                threads::pause,
+                clock,
+                random,
+                meters);
     }
 
     MailExpiry expiry(AccountOwners owners) {

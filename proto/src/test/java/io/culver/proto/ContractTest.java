@@ -31,6 +31,7 @@ import io.culver.proto.storage.v1.EntryProto;
 import io.culver.proto.storage.v1.IndexProto;
 import io.culver.proto.storage.v1.LoginsProto;
 import io.culver.proto.storage.v1.ParcelProto;
+import io.culver.proto.storage.v1.ReceiversProto;
 import io.culver.proto.storage.v1.SortKeysProto;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -79,6 +80,7 @@ class ContractTest {
                     IndexProto.getDescriptor(),
                     CredentialProto.getDescriptor(),
                     LoginsProto.getDescriptor(),
+                    ReceiversProto.getDescriptor(),
                     ParcelProto.getDescriptor(),
                     SortKeysProto.getDescriptor());
 

@@ -19,6 +19,7 @@ import io.culver.model.MailException;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
@@ -50,6 +51,18 @@ public final class LoginHistory {
     private final RandomGenerator random;
     private final LoginAlarms alarms;
     private final Cache<Kind, Repeated> recent;
+    private volatile AlarmReceiver receiver = (_, _) -> () -> {};
+
+    /** Must not miss an alarm. It reads them later, by {@link #alarms}. */
+    @FunctionalInterface
+    public interface AlarmReceiver {
+        /**
+         * Records durably that alarms may follow the one with this number.
+         *
+         * @return runs once the history is written, with any outcome
+         */
+        Runnable beforeAlarm(AccountId account, long last);
+    }
 
     /**
      * Records in this store.
@@ -209,18 +222,43 @@ public final class LoginHistory {
             Optional<StoredLogins> stored = histories.find(account);
             List<PastLogins> before = decode(stored, account);
             List<PastLogins> after = RecentLogins.add(before, logins, clock.instant());
+            PastAlarms past = alarms(stored, account);
+            List<LoginAlarms.Raised> raised =
+                    logins.isSuccess() ? alarms.judge(before, past.last(), logins) : List.of();
             var next =
                     new StoredLogins(
                             new UUID(random.nextLong(), random.nextLong()),
                             last(after),
-                            LoginHistoryCodec.encode(after, account));
-            if (histories.swap(account, stored.map(StoredLogins::version), next)) {
-                if (logins.isSuccess()) {
-                    alarms.judge(user, account, before, logins);
+                            LoginHistoryCodec.encode(
+                                    after,
+                                    LoginAlarms.add(past, raised, clock.instant()),
+                                    account));
+            Runnable written =
+                    raised.isEmpty() ? () -> {} : receiver.beforeAlarm(account, past.last());
+            try {
+                if (histories.swap(account, stored.map(StoredLogins::version), next)) {
+                    raised.forEach(it -> alarms.report(user, account, it));
+                    return;
                 }
-                return;
+            } finally {
+                written.run();
             }
         }
+    }
+
+    /** Sets what is notified of alarms from now on. */
+    public void onAlarm(AlarmReceiver other) {
+        receiver = other;
+    }
+
+    /** The alarms that logins to an account have raised. */
+    public PastAlarms alarms(AccountId account) {
+        return alarms(histories.find(account), account);
+    }
+
+    private static PastAlarms alarms(Optional<StoredLogins> stored, AccountId account) {
+        return stored.map(it -> LoginHistoryCodec.alarms(it.logins(), account))
+                .orElse(PastAlarms.NONE);
     }
 
     private static Optional<Instant> last(List<PastLogins> logins) {

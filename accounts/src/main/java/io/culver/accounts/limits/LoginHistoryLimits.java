@@ -14,6 +14,9 @@ public final class LoginHistoryLimits {
     /** Entries for failed logins: they must not displace the successful ones. */
     public static final int PAST_FAILURES = 50;
 
+    /** Alarms in the history of an account: about 30 octets each. They age like logins. */
+    public static final int PAST_ALARMS = 100;
+
     /** Logins that are alike are one entry for this long. */
     public static final Duration LOGINS_MERGED = Duration.ofDays(1);
 

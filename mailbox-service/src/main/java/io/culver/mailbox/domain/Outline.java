@@ -64,6 +64,15 @@ public record Outline(AccountState state, RecentOps ops) {
         };
     }
 
+    /** Whether a change concerns no existing message, and so can be applied to an outline. */
+    public static boolean canApply(Change change) {
+        return change instanceof Change.MessagesAppended
+                || change instanceof Change.EmailIdsReserved
+                || change instanceof Change.MailboxesCreated
+                || change instanceof Change.Subscribed
+                || (change instanceof Change.MetadataChanged it && it.mailbox().isEmpty());
+    }
+
     /**
      * The outline after a commit.
      *

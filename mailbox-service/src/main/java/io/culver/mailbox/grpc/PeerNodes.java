@@ -105,13 +105,14 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
-    public boolean resumeReceivers(AccountId account) {
+    public boolean resumeReceiver(int receiver, AccountId account) {
         try {
             var _ =
                     SweepingGrpc.newBlockingStub(nodes.of(account))
                             .withDeadlineAfter(MailboxLimits.ANNOUNCEMENT_TIMEOUT)
                             .resumeReceivers(
                                     ResumeReceiversRequest.newBuilder()
+                                            .setReceiver(receiver)
                                             .setAccountId(IdCodec.encode(account))
                                             .build());
             return true;

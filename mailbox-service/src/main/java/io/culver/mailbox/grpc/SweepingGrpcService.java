@@ -11,23 +11,23 @@ import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 
 /** The gRPC service {@code culver.mailbox.v1.Sweeping}. */
 public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     private final Predicate<AccountId> sweeper;
-    private final Consumer<AccountId> receivers;
+    private final ObjIntConsumer<AccountId> receivers;
     private final boolean hasRounds;
     private final boolean readsBucket;
 
     /**
      * @param sweeper sweeps an account here, and returns whether anything was due
-     * @param receivers begins to send what receivers wait for in an account's log
+     * @param receivers begins to send what the receiver with a number waits for in an account's log
      */
     public SweepingGrpcService(
             Predicate<AccountId> sweeper,
-            Consumer<AccountId> receivers,
+            ObjIntConsumer<AccountId> receivers,
             boolean hasRounds,
             boolean readsBucket) {
         this.readsBucket = readsBucket;
@@ -45,7 +45,7 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
     @Override
     public void resumeReceivers(
             ResumeReceiversRequest request, StreamObserver<ResumeReceiversResponse> response) {
-        receivers.accept(IdCodec.accountId(request.getAccountId()));
+        receivers.accept(IdCodec.accountId(request.getAccountId()), request.getReceiver());
         Unary.answer(response, ResumeReceiversResponse.getDefaultInstance());
     }
 

@@ -14,6 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.Quota;
+import io.culver.model.QuotaLimits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -135,6 +136,11 @@ public final class AccountOwners implements AutoCloseable {
                 account,
                 head,
                 () -> new PastReader(account, environment, head).follow(known, near, visitor));
+    }
+
+    /** The account's last change, by one read. Can fail with {@code NO_SUCH_ACCOUNT}. */
+    public ModSeq lastChange(AccountId account) {
+        return head(account).seq();
     }
 
     /** The last changes of those of a few accounts whose logs are open, by one read. */
@@ -351,6 +357,11 @@ public final class AccountOwners implements AutoCloseable {
     /** Makes an account accept changes again that was held for a move. */
     public void release(AccountId account) {
         environment.log().setStatus(account, Head.Status.MOVING, Head.Status.OPEN);
+    }
+
+    /** The limits of an account without its own settings. May read the store. */
+    public QuotaLimits standardQuota(AccountId account) {
+        return environment.standardQuota(account);
     }
 
     /** How far back the past of an account is kept. */

@@ -12,9 +12,11 @@ import java.util.Optional;
  */
 public final class Bookmark {
     private final ModSeq seq;
+    private final boolean isOutline;
     private final SoftReference<CheckpointReader.Read> start;
 
-    Bookmark(AccountState state, EntryHash hash) {
+    Bookmark(AccountState state, EntryHash hash, boolean isOutline) {
+        this.isOutline = isOutline;
         seq = state.seq();
         start =
                 new SoftReference<>(
@@ -25,11 +27,17 @@ public final class Bookmark {
     /** Without a state. */
     Bookmark(ModSeq seq) {
         this.seq = seq;
+        isOutline = false;
         start = new SoftReference<>(null);
     }
 
     public ModSeq seq() {
         return seq;
+    }
+
+    /** Whether the state lacks the messages. It then serves only for the entries of deliveries. */
+    public boolean isOutline() {
+        return isOutline;
     }
 
     Optional<CheckpointReader.Read> start() {

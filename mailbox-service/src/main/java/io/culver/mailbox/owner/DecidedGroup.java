@@ -47,12 +47,12 @@ final class DecidedGroup {
     private final List<Runnable> answers = new ArrayList<>();
     private final List<Octets> entries = new ArrayList<>();
     private final List<Entry> decoded = new ArrayList<>();
+    private final List<LogReceiver.Decided> steps = new ArrayList<>();
     private final Set<MailboxId> changedMailboxes = new HashSet<>();
     private AccountState state;
     private RecentChanges history;
     private EntryHash hash;
     private int octets;
-    private boolean isWanted;
 
     private DecidedGroup(AccountId account, LoadedAccount base, OwnerEnvironment environment) {
         this.account = account;
@@ -117,9 +117,10 @@ final class DecidedGroup {
                 || entries.size() == MailboxLimits.COMMIT_ENTRIES) {
             return false;
         }
-        isWanted |= environment.receiver().wants(state, change, pending.origin());
         ModSeq seq = state.seq().next();
+        AccountState before = state;
         state = state.apply(entry, seq);
+        steps.add(new LogReceiver.Decided(before, change, pending.origin(), state));
         history =
                 history.plus(
                         new RecentChanges.Committed(
@@ -154,9 +155,9 @@ final class DecidedGroup {
         return answers.size();
     }
 
-    /** Whether the {@link LogReceiver} must not miss one of the entries. */
-    boolean isWanted() {
-        return isWanted;
+    /** The entries, for the {@link LogReceiver}. */
+    List<LogReceiver.Decided> steps() {
+        return steps;
     }
 
     /** Whether no request needs an entry. */

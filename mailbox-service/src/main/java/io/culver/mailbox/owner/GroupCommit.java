@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -145,7 +146,9 @@ final class GroupCommit {
                         after.flatMap(it -> it.encode(account)));
         environment.metrics().grouped(commit.entries().size());
         AppendOutcome outcome =
-                environment.metrics().timeCommit(requests, () -> send(decided, commit));
+                environment
+                        .metrics()
+                        .timeCommit(requests, () -> send(decided, commit, outline.isPresent()));
         return switch (outcome) {
             case AppendOutcome.Appended _ -> {
                 after.ifPresentOrElse(
@@ -163,19 +166,13 @@ final class GroupCommit {
         };
     }
 
-    private AppendOutcome send(DecidedGroup decided, Commit commit) {
+    private AppendOutcome send(DecidedGroup decided, Commit commit, boolean isOutline) {
         LoadedAccount base = decided.base();
-        if (!decided.isWanted()) {
-            return committer.append(base.head(), commit);
-        }
-        environment.receiver().beforeCommit(account, base.seq());
+        Consumer<Bookmark> ended = environment.receiver().beforeCommit(account, decided.steps());
         try {
             return committer.append(base.head(), commit);
         } finally {
-            environment
-                    .receiver()
-                    .afterCommit(
-                            account, new Bookmark(base.state(), base.head().predecessor(account)));
+            ended.accept(new Bookmark(base.state(), base.head().predecessor(account), isOutline));
         }
     }
 

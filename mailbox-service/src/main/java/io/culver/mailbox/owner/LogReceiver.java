@@ -4,41 +4,34 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Outline;
 import io.culver.model.AccountId;
-import io.culver.model.ModSeq;
 import io.culver.model.Origin;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Follows the logs of accounts, and must not miss certain entries. It is notified before each
- * commit that has one, and reads the entries later by {@link AccountOwners#follow}. Thread-safe.
+ * commit, and reads the entries later by {@link AccountOwners#follow}. Thread-safe.
  */
+@FunctionalInterface
 public interface LogReceiver {
     /** Wants no entry. */
-    LogReceiver NONE =
-            new LogReceiver() {
-                @Override
-                public boolean wants(AccountState before, Change change, Origin origin) {
-                    return false;
-                }
+    LogReceiver NONE = (_, _) -> _ -> {};
 
-                @Override
-                public void beforeCommit(AccountId account, ModSeq base) {}
-
-                @Override
-                public void afterCommit(AccountId account, Bookmark base) {}
-            };
+    /** An entry that is about to be committed. Its states may be those of an {@link Outline}. */
+    record Decided(AccountState before, Change change, Origin origin, AccountState after) {}
 
     /**
-     * Whether it must not miss this change; never one that an {@link Outline} decides. Returns at
-     * once.
+     * If one of the entries is wanted, records durably that it may follow. If this fails with
+     * {@code UNAVAILABLE}, so does the commit.
+     *
+     * @return takes the account before the commit once that has ended, with any outcome; returns at
+     *     once
      */
-    boolean wants(AccountState before, Change change, Origin origin);
+    Consumer<Bookmark> beforeCommit(AccountId account, List<Decided> entries);
 
-    /**
-     * Records durably that a wanted entry may follow {@code base}. If this fails with {@code
-     * UNAVAILABLE}, so does the commit.
-     */
-    void beforeCommit(AccountId account, ModSeq base);
-
-    /** The commit has ended, with any outcome. Returns at once. */
-    void afterCommit(AccountId account, Bookmark base);
+    /** This receiver and another one. */
+    default LogReceiver and(LogReceiver other) {
+        return (account, entries) ->
+                beforeCommit(account, entries).andThen(other.beforeCommit(account, entries));
+    }
 }

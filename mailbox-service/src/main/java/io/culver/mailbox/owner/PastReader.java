@@ -6,6 +6,7 @@ import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
@@ -106,17 +107,26 @@ final class PastReader {
             return near.filter(it -> it.seq().equals(head.seq()))
                     .orElseGet(() -> new Bookmark(head.seq()));
         }
-        InstalledCheckpoint now = installed();
+        Optional<Bookmark> usable = near.filter(it -> !it.seq().isAfter(known));
+        Optional<CheckpointReader.Read> kept = usable.flatMap(Bookmark::start);
+        ModSeq checkpointed = head.checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
+        // What follows the checkpoint is neither archived nor swept.
+        boolean isRecent = kept.filter(it -> !checkpointed.isAfter(it.state().seq())).isPresent();
+        InstalledCheckpoint now = isRecent ? InstalledCheckpoint.NOTHING : installed();
+        Optional<CheckpointReader.Read> start =
+                kept.filter(it -> !first(now).isAfter(it.state().seq().next()));
+        boolean isOutline = start.isPresent() && usable.orElseThrow().isOutline();
         CheckpointReader.Read from =
-                near.filter(it -> !it.seq().isAfter(known) && !first(now).isAfter(it.seq().next()))
-                        .flatMap(Bookmark::start)
-                        .or(() -> base(now, known).map(checkpoints::read))
+                start.or(() -> base(now, known).map(checkpoints::read))
                         .orElse(CheckpointReader.Read.NOTHING);
         PastVisitor unknown =
                 (before, seq, entry) -> !seq.isAfter(known) || visitor.visit(before, seq, entry);
-        Replay replay =
-                run(now, new Replay(from, now.retained().swept(), Optional.empty(), unknown));
-        return new Bookmark(replay.state, replay.hash);
+        var replay = new Replay(from, now.retained().swept(), Optional.empty(), unknown);
+        replay.isOutline = isOutline;
+        ModSeq reached = run(now, replay).state.seq();
+        return replay.needsMessages
+                ? follow(reached.isAfter(known) ? reached : known, Optional.empty(), visitor)
+                : new Bookmark(replay.state, replay.hash, isOutline);
     }
 
     /** The newest checkpoint that is not after this entry, or else the {@link #oldest}. */
@@ -205,6 +215,11 @@ final class PastReader {
         private EntryHash hash;
         private boolean isOver;
 
+        /** Whether the state lacks the messages, and whether that has ended the replay. */
+        private boolean isOutline;
+
+        private boolean needsMessages;
+
         Replay(
                 CheckpointReader.Read from,
                 ModSeq swept,
@@ -245,7 +260,8 @@ final class PastReader {
                 throw tooLongAgo();
             }
             Entry entry = origins.next(seq, linked);
-            if (isSwept || visitor.visit(state, seq, entry)) {
+            needsMessages = isOutline && !Outline.canApply(entry.change());
+            if (!needsMessages && (isSwept || visitor.visit(state, seq, entry))) {
                 state = state.apply(entry, seq);
                 hash = EntryHash.of(stored);
             } else {

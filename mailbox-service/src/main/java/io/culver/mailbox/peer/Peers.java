@@ -54,10 +54,10 @@ public interface Peers {
     boolean sweep(AccountId account);
 
     /**
-     * Has the account's node send what receivers wait for in its log. Returns false if that node
-     * cannot be reached.
+     * Has the account's node send what the receiver with this number waits for in its log. Returns
+     * false if that node cannot be reached.
      */
-    default boolean resumeReceivers(AccountId account) {
+    default boolean resumeReceiver(int receiver, AccountId account) {
         return false;
     }
 

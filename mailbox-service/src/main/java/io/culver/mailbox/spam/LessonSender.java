@@ -1,6 +1,9 @@
 package io.culver.mailbox.spam;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -23,6 +26,11 @@ final class LessonSender {
     private final FilterHealth health;
     private final Clock clock;
     private final MeterRegistry meters;
+    private final Cache<AccountId, FailingLesson> failures =
+            Caffeine.newBuilder()
+                    .maximumSize(ReceiverLimits.WAITING_ACCOUNTS)
+                    .executor(Runnable::run)
+                    .build();
     private volatile boolean isClosed;
 
     LessonSender(SpamFilter filter, ReadContents contents, Clock clock, MeterRegistry meters) {
@@ -39,21 +47,26 @@ final class LessonSender {
      * @param other sent if the lesson has failed for long, to see whether its message is the cause.
      *     It is sent again in its turn.
      */
-    boolean send(WaitingAccount waiting, Lesson lesson, Supplier<Lesson> other) {
-        AccountId account = waiting.account();
+    boolean send(AccountId account, Lesson lesson, Supplier<Lesson> other) {
         if (trySend(account, lesson)) {
+            failures.invalidate(account);
             return true;
         }
         Instant now = clock.instant();
-        waiting.failed(lesson, now, health.accepted());
-        if (waiting.isHopeless()) {
+        FailingLesson failing = failures.getIfPresent(account);
+        if (failing == null || !failing.is(lesson)) {
+            failing = new FailingLesson(lesson, now);
+            failures.put(account, failing);
+        }
+        failing.failed(now, health.accepted());
+        if (failing.isHopeless()) {
             count(lesson, "skipped");
             log.atWarn()
                     .addKeyValue("id", id(account, lesson))
                     .log("Spam filter fails at one message and learns others; it is skipped");
             return true;
         }
-        if (waiting.isSuspect(now)) {
+        if (failing.isSuspect(now)) {
             Lesson probe = other.get();
             if (!probe.email().equals(lesson.email())) {
                 var _ = trySend(account, probe);

@@ -3,6 +3,7 @@ package io.culver.mailbox.store;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -13,18 +14,24 @@ import java.util.function.Consumer;
  * row are linearizable; after a failure they may have been made.
  */
 public interface LogPositions {
-    /** What follows the logs. The numbers are stored. */
-    enum Receiver {
-        SPAM_FILTER(1);
+    /**
+     * What follows the logs. Its number is stored.
+     *
+     * @param sliceCount in how many slices its rows are; always the same for a number
+     */
+    record Receiver(int number, int sliceCount) {
+        public static final Receiver SPAM_FILTER = new Receiver(1, DirectorySlice.COUNT);
 
-        private final byte number;
-
-        Receiver(int number) {
-            this.number = (byte) number;
+        public List<DirectorySlice> slices() {
+            return DirectorySlice.ALL.subList(0, sliceCount);
         }
 
-        public byte number() {
-            return number;
+        /**
+         * The slice of an account's row. It is stored, and may differ from that in the directory.
+         */
+        public DirectorySlice sliceOf(AccountId account) {
+            return new DirectorySlice(
+                    Math.floorMod(account.value().getLeastSignificantBits(), sliceCount));
         }
     }
 
@@ -46,12 +53,6 @@ public interface LogPositions {
     /** Deletes the row if it has the expected version. */
     boolean delete(Receiver receiver, AccountId account, UUID expected);
 
-    /** Visits the accounts with a row whose {@link #sliceOf slice} is this one. */
+    /** Visits the accounts with a row whose {@linkplain Receiver#sliceOf slice} is this one. */
     void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor);
-
-    /** The slice of an account's rows. It is stored, and may differ from that in the directory. */
-    static DirectorySlice sliceOf(AccountId account) {
-        return new DirectorySlice(
-                Math.floorMod(account.value().getLeastSignificantBits(), DirectorySlice.COUNT));
-    }
 }

@@ -80,7 +80,7 @@ class PeerSweepersTest {
     @Test
     void dividesTheSlicesAndAsksEachNodeOnce() throws IOException {
         for (String node : List.of("a", "b", "c", "d")) {
-            start(node, new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+            start(node, new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         }
         assertDividedBetween("a", "b", "c", "d");
         assertFalse(share("a").leftOut().test(ACCOUNT));
@@ -92,13 +92,13 @@ class PeerSweepersTest {
 
     @Test
     void anEarlierVersionKeepsItsAccountsAndGetsNoSlicesUntilItIsUpgraded() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         start("b");
-        start("c", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+        start("c", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         assertDividedBetween("a", "c");
         assertTrue(share("a").leftOut().test(ACCOUNT));
 
-        start("b", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         sweepers.forgetAnswers();
         assertDividedBetween("a", "b", "c");
         assertFalse(share("a").leftOut().test(ACCOUNT));
@@ -106,14 +106,14 @@ class PeerSweepersTest {
 
     @Test
     void aNodeWithoutRoundsGetsNoSlices() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
-        start("b", new SweepingGrpcService(_ -> false, _ -> {}, false, false));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
+        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, false, false));
         assertDividedBetween("a");
     }
 
     @Test
     void aNodeThatDoesNotAnswerKeepsItsSlicesAndIsAskedAgain() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         start("b").shutdownNow();
         assertDividedBetween("a", "b");
 
@@ -123,10 +123,10 @@ class PeerSweepersTest {
 
     @Test
     void namesANodeThatIsNotKnownToReadFromTheBucket() throws IOException {
-        start("a", new SweepingGrpcService(_ -> false, _ -> {}, true, true));
-        start("b", new SweepingGrpcService(_ -> false, _ -> {}, true, true));
+        start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
+        start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
         assertEquals(Optional.empty(), sweepers.withoutBucket(nodes.keySet(), Set.of("a")));
-        start("unconfigured", new SweepingGrpcService(_ -> false, _ -> {}, true, false));
+        start("unconfigured", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         start("earlier");
         start("silent").shutdownNow();
         for (String node : List.of("unconfigured", "earlier", "silent")) {

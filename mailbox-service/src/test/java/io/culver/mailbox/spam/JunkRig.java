@@ -9,7 +9,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.expiry.ExpiryPeriods;
 import io.culver.mailbox.expiry.MailExpiry;
-import io.culver.mailbox.limits.SpamLimits;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
@@ -128,7 +128,7 @@ public final class JunkRig implements AutoCloseable {
         }
 
         private void pause(Duration time) {
-            if (time.equals(SpamLimits.LISTING_SOON)) {
+            if (time.equals(ReceiverLimits.LISTING_SOON)) {
                 listings.acquireUninterruptibly();
             } else if (time.isPositive()) {
                 LockSupport.parkNanos(1_000_000);
@@ -140,7 +140,7 @@ public final class JunkRig implements AutoCloseable {
 
         /** Lets this much time pass for the listing of positions. */
         void listAfter(Duration time) {
-            listings.release((int) time.dividedBy(SpamLimits.LISTING_SOON));
+            listings.release((int) time.dividedBy(ReceiverLimits.LISTING_SOON));
         }
 
         void stop() {

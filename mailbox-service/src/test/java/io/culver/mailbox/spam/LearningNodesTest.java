@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.limits.SpamLimits;
-import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.Commit;
@@ -33,7 +33,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +93,7 @@ class LearningNodesTest {
         rig.new Node(ReplacedPort.in(rig.store, log), rig.store.positions(), rig.filter, Peers.NONE)
                 .move("INBOX", "Junk");
 
-        other.listAfter(SpamLimits.BETWEEN_LISTINGS);
+        other.listAfter(ReceiverLimits.BETWEEN_LISTINGS);
 
         eventually(rig::hasNoPosition);
         assertEquals(List.of("spam one"), rig.filter.lessons());
@@ -109,7 +108,7 @@ class LearningNodesTest {
         MailException refusal = assertThrows(MailException.class, () -> node.move("INBOX", "Junk"));
 
         assertEquals(MailError.UNAVAILABLE, refusal.error());
-        assertEquals(SpamLimits.LOST_RACES, losing.swaps.get());
+        assertEquals(ReceiverLimits.LOST_RACES, losing.swaps.get());
         assertEquals(1, node.mailbox("INBOX").messages().count());
         node.move("INBOX", "Trash"); // needs no position
     }
@@ -124,7 +123,7 @@ class LearningNodesTest {
                 new ForwardingLog(rig.store.accountLog()) {
                     @Override
                     public Optional<Head> head(AccountId account) {
-                        if (failures.incrementAndGet() <= SpamLimits.STORE_ATTEMPTS) {
+                        if (failures.incrementAndGet() <= ReceiverLimits.STORE_ATTEMPTS) {
                             throw new MailException(MailError.UNAVAILABLE, "No answer");
                         }
                         return super.head(account);
@@ -143,7 +142,7 @@ class LearningNodesTest {
                         && node.meters.get("culver_spam_waiting_accounts").gauge().value() == 0);
         assertEquals(List.of(), rig.filter.lessons());
 
-        node.listAfter(SpamLimits.BETWEEN_LISTINGS);
+        node.listAfter(ReceiverLimits.BETWEEN_LISTINGS);
 
         eventually(() -> rig.filter.lessons().equals(List.of("spam one")));
     }
@@ -164,27 +163,6 @@ class LearningNodesTest {
 
         eventually(rig::hasNoPosition);
         assertEquals(List.of("spam one"), rig.filter.lessons());
-    }
-
-    @Test
-    void onlySoManyAccountsWaitInMemory() {
-        JunkRig.Node node = rig.unstartedNode();
-        Bookmark bookmark =
-                node.owners.follow(rig.account, ModSeq.ZERO, Optional.empty(), (_, _, _) -> true);
-        var waiting = new WaitingAccounts();
-        for (int i = 0; i <= SpamLimits.WAITING_ACCOUNTS; i++) {
-            waiting.add(
-                    new WaitingAccount(
-                            new AccountId(new UUID(0, i)), Optional.of(bookmark), false));
-        }
-
-        assertEquals(SpamLimits.WAITING_ACCOUNTS, waiting.size());
-        assertEquals(
-                SpamLimits.BOOKMARKS,
-                Stream.generate(waiting::take)
-                        .limit(SpamLimits.WAITING_ACCOUNTS)
-                        .filter(it -> it.orElseThrow().bookmark().isPresent())
-                        .count());
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -45,6 +46,28 @@ public abstract class LogPositionsContract {
         assertEquals(Optional.of(second), positions().find(FILTER, account));
         assertTrue(positions().delete(FILTER, account, second.version()));
         assertEquals(Optional.empty(), positions().find(FILTER, account));
+    }
+
+    @Test
+    void keepsTheRowsOfReceiversApart() {
+        List<Receiver> all =
+                List.of(
+                        FILTER,
+                        new Receiver(257, 8),
+                        new Receiver(Integer.MAX_VALUE, DirectorySlice.COUNT));
+        for (Receiver receiver : all) {
+            assertTrue(
+                    positions().swap(receiver, account, Optional.empty(), row(receiver.number())));
+        }
+
+        for (Receiver receiver : all) {
+            List<AccountId> listed = new ArrayList<>();
+            positions().forEach(receiver, receiver.sliceOf(account), listed::add);
+            assertEquals(1, Collections.frequency(listed, account));
+            Stored row = positions().find(receiver, account).orElseThrow();
+            assertEquals(receiver.number(), row.position().known().value());
+            assertTrue(positions().delete(receiver, account, row.version()));
+        }
     }
 
     /** More than the embedded store reads at once, in the last slice; and one in its neighbour. */

@@ -94,7 +94,7 @@ final class LogPositionTable implements LogPositions {
 
     private static BoundStatement of(
             PreparedStatement statement, Receiver receiver, AccountId account) {
-        return of(statement, receiver, LogPositions.sliceOf(account))
+        return of(statement, receiver, receiver.sliceOf(account))
                 .setUuid("account", account.value());
     }
 

@@ -24,7 +24,9 @@ import java.util.function.Consumer;
  */
 final class EmbeddedLogPositions implements LogPositions {
     private static final int UUID_BYTES = 16;
-    private static final int PREFIX_BYTES = 1 + Short.BYTES;
+
+    /** Receivers are one octet: their number, or this one, which their number follows. */
+    private static final byte LONG_NUMBER = 2;
 
     /** Accounts that one scan returns. */
     private static final int PAGE = 256;
@@ -104,12 +106,16 @@ final class EmbeddedLogPositions implements LogPositions {
     }
 
     private static byte[] key(Receiver receiver, AccountId account) {
-        return key(receiver, LogPositions.sliceOf(account).index(), account.value());
+        return key(receiver, receiver.sliceOf(account).index(), account.value());
     }
 
     private static byte[] key(Receiver receiver, int slice, UUID account) {
-        ByteBuffer key = ByteBuffer.allocate(PREFIX_BYTES + UUID_BYTES);
-        key.put(receiver.number()).putShort((short) slice);
+        int number = receiver.number();
+        boolean isLong = number >= LONG_NUMBER;
+        ByteBuffer key =
+                ByteBuffer.allocate(1 + (isLong ? Integer.BYTES : 0) + Short.BYTES + UUID_BYTES);
+        (isLong ? key.put(LONG_NUMBER).putInt(number) : key.put((byte) number))
+                .putShort((short) slice);
         return SmallTable.LOG_POSITION.key(RowKeys.put(key, account).array());
     }
 }

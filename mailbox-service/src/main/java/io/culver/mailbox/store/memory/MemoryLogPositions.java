@@ -43,7 +43,7 @@ final class MemoryLogPositions implements LogPositions {
     public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
         rows.keySet().stream()
                 .filter(it ->
-                        it.receiver == receiver && LogPositions.sliceOf(it.account).equals(slice))
+                        it.receiver.equals(receiver) && receiver.sliceOf(it.account).equals(slice))
                 .map(Key::account)
                 .forEach(visitor);
     }

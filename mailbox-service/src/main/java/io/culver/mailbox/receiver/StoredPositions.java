@@ -1,7 +1,7 @@
-package io.culver.mailbox.spam;
+package io.culver.mailbox.receiver;
 
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.limits.SpamLimits;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.LogPositions.Receiver;
@@ -18,32 +18,36 @@ import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * The spam filter's positions in the logs of accounts. Thread-safe.
+ * One receiver's positions in the logs of accounts. Thread-safe.
  *
- * <p>Invariant: if a lesson has not been sent, or a commit with one can still be appended, the
- * account has a row whose position is before it.
+ * <p>Invariant: if a wanted entry has not been sent, or a commit with one can still be appended,
+ * the account has a row whose position is before it.
  */
-final class StoredPositions {
-    private static final Receiver FILTER = Receiver.SPAM_FILTER;
-
+public final class StoredPositions {
+    private final Receiver receiver;
     private final LogPositions rows;
     private final RandomGenerator random;
 
-    StoredPositions(LogPositions rows, RandomGenerator random) {
+    public StoredPositions(Receiver receiver, LogPositions rows, RandomGenerator random) {
+        this.receiver = receiver;
         this.rows = rows;
         this.random = random;
     }
 
-    Optional<Stored> find(AccountId account) {
-        return rows.find(FILTER, account);
+    public Receiver receiver() {
+        return receiver;
     }
 
-    void forEach(DirectorySlice slice, Consumer<AccountId> visitor) {
-        rows.forEach(FILTER, slice, visitor);
+    public Optional<Stored> find(AccountId account) {
+        return rows.find(receiver, account);
     }
 
-    /** Records that a lesson may follow {@code base}. Fails with {@code UNAVAILABLE}. */
-    void expect(AccountId account, ModSeq base) {
+    public void forEach(DirectorySlice slice, Consumer<AccountId> visitor) {
+        rows.forEach(receiver, slice, visitor);
+    }
+
+    /** Records that a wanted entry may follow {@code base}. Fails with {@code UNAVAILABLE}. */
+    public void expect(AccountId account, ModSeq base) {
         LogPosition before = LogPosition.after(base);
         try {
             change(
@@ -67,14 +71,14 @@ final class StoredPositions {
     }
 
     /**
-     * Records the end of a turn. If another node has had a turn meanwhile, the lessons of both may
+     * Records the end of a turn. If another node has had a turn meanwhile, the calls of both may
      * have arrived in any order. Then the earlier position holds, and all after it is sent again.
      *
      * @param begun the row as it was read before the log
      * @param isAtEnd whether {@code reached} was the end of the log
      * @return whether another node has had a turn
      */
-    boolean advance(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
+    public boolean advance(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
         var wasShared = new AtomicBoolean();
         change(
                 account,
@@ -94,6 +98,27 @@ final class StoredPositions {
     }
 
     /**
+     * Moves a position forward, for a receiver that fetches its entries and so knows their order.
+     *
+     * @param begun the row as it was read before the log
+     * @param isAtEnd whether {@code reached} was the end of the log
+     */
+    public void confirm(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
+        change(
+                account,
+                row ->
+                        row.filter(it -> !(isAtEnd && expectsNothing(it, begun, reached.known())))
+                                .map(it ->
+                                        it.position().compareTo(reached) >= 0
+                                                ? it
+                                                : new Stored(
+                                                        newId(),
+                                                        it.turn(),
+                                                        reached,
+                                                        it.lastBase())));
+    }
+
+    /**
      * A commit can be appended only to its base. A base that was beyond the head before that was
      * read is of a log that has been restored from a backup since.
      */
@@ -101,20 +126,23 @@ final class StoredPositions {
         return head.isAfter(now.lastBase()) || (now.equals(begun) && now.lastBase().isAfter(head));
     }
 
-    /** Deletes the row of a deleted account. */
-    void forget(AccountId account, Stored row) {
-        var _ = rows.delete(FILTER, account, row.version());
+    /** Deletes a row whose account or receiver is gone. */
+    public void forget(AccountId account, Stored row) {
+        var _ = rows.delete(receiver, account, row.version());
     }
 
     /** Replaces the row by the function's result, or deletes it if that is absent. */
     private void change(AccountId account, UnaryOperator<Optional<Stored>> function) {
-        for (int attempt = 0; attempt < SpamLimits.LOST_RACES; attempt++) {
+        for (int attempt = 0; attempt < ReceiverLimits.LOST_RACES; attempt++) {
             Optional<Stored> row = find(account);
             Optional<UUID> version = row.map(Stored::version);
             Optional<Stored> next = function.apply(row);
+            if (next.equals(row)) {
+                return;
+            }
             if (next.isPresent()
-                    ? rows.swap(FILTER, account, version, next.get())
-                    : rows.delete(FILTER, account, version.orElseThrow())) {
+                    ? rows.swap(receiver, account, version, next.get())
+                    : rows.delete(receiver, account, version.orElseThrow())) {
                 return;
             }
         }
@@ -122,8 +150,7 @@ final class StoredPositions {
     }
 
     private static MailException unavailable() {
-        return new MailException(
-                MailError.UNAVAILABLE, "The spam filter's position was not stored");
+        return new MailException(MailError.UNAVAILABLE, "A receiver's position was not stored");
     }
 
     private UUID newId() {

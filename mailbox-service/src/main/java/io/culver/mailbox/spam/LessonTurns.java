@@ -2,11 +2,13 @@ package io.culver.mailbox.spam;
 
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Bookmark;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.receiver.StoredPositions;
+import io.culver.mailbox.receiver.Turns;
+import io.culver.mailbox.receiver.WaitingAccount;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.ArrayList;
@@ -20,16 +22,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Gives an account a turn: reads its next lessons, sends them in order, and stores the position.
  */
-final class Turns {
-    private static final Logger log = LoggerFactory.getLogger(Turns.class);
-
-    /** How a turn has ended. */
-    enum Result {
-        /** No lesson is left. */
-        DONE,
-        MORE,
-        FILTER_FAILED
-    }
+final class LessonTurns implements Turns {
+    private static final Logger log = LoggerFactory.getLogger(LessonTurns.class);
 
     private final AccountOwners owners;
     private final StoredPositions positions;
@@ -43,7 +37,7 @@ final class Turns {
      *
      * @param background runs a task on the calling thread, after the node's more urgent work
      */
-    Turns(
+    LessonTurns(
             AccountOwners owners,
             StoredPositions positions,
             LessonSender sender,
@@ -58,21 +52,13 @@ final class Turns {
         gaps = meters.counter("culver_spam_gaps_total");
     }
 
-    /** Fails if the store does. */
-    Result take(WaitingAccount waiting) {
-        Optional<Stored> row = positions.find(waiting.account());
-        try {
-            return row.isPresent() ? take(waiting, row.get()) : Result.DONE;
-        } catch (MailException failure) {
-            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw failure;
-            }
-            positions.forget(waiting.account(), row.orElseThrow());
-            return Result.DONE;
-        }
+    @Override
+    public void awaitRetry(Pause pause) {
+        pause.forAbout(sender.pause());
     }
 
-    private Result take(WaitingAccount waiting, Stored row) {
+    @Override
+    public Result take(WaitingAccount waiting, Stored row) {
         AccountId account = waiting.account();
         var lessons = new Lessons(row.position());
         Bookmark end = read(waiting, row.position(), lessons);
@@ -82,8 +68,8 @@ final class Turns {
         boolean wasShared;
         try {
             for (Lesson lesson : all) {
-                if (!sender.send(waiting, lesson, () -> anyFrom(lesson, all))) {
-                    return Result.FILTER_FAILED;
+                if (!sender.send(account, lesson, () -> anyFrom(lesson, all))) {
+                    return Result.RECEIVER_FAILED;
                 }
                 reached = lesson.after();
             }

@@ -1,6 +1,7 @@
-package io.culver.mailbox.spam;
+package io.culver.mailbox.receiver;
 
-import io.culver.mailbox.limits.SpamLimits;
+import io.culver.mailbox.limits.ReceiverLimits;
+import io.culver.mailbox.owner.Bookmark;
 import io.culver.model.AccountId;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,7 +12,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The accounts that may have lessons for this node to send, in the order of their turns. Each is
+ * The accounts that may have entries for this node to send, in the order of their turns. Each is
  * taken by one sender at a time. Only a cache: the store has a row for each. Thread-safe.
  */
 final class WaitingAccounts {
@@ -24,23 +25,25 @@ final class WaitingAccounts {
 
     private boolean isClosed;
 
-    /** Adds an account unless it waits already. Without room, it is left to a later listing. */
-    void add(WaitingAccount added) {
+    /** Adds an account unless it waits already. Returns false if there is no room for it. */
+    boolean add(WaitingAccount added) {
         lock.lock();
         try {
             AccountId account = added.account();
             boolean isKnown = taken.replace(account, true) != null || queue.containsKey(account);
-            if (!isKnown && queue.size() < SpamLimits.WAITING_ACCOUNTS) {
-                enqueue(added);
+            if (isKnown || queue.size() >= ReceiverLimits.WAITING_ACCOUNTS) {
+                return isKnown;
             }
+            enqueue(added);
+            return true;
         } finally {
             lock.unlock();
         }
     }
 
     private void enqueue(WaitingAccount account) {
-        if (queue.size() >= SpamLimits.BOOKMARKS) {
-            account.remember(Optional.empty());
+        if (queue.size() >= ReceiverLimits.BOOKMARKS) {
+            account.remember(account.bookmark().filter(Bookmark::isOutline));
         }
         queue.put(account.account(), account);
         changed.signal();
@@ -64,7 +67,7 @@ final class WaitingAccounts {
         }
     }
 
-    /** Ends the turn of an account. It waits again if it has more lessons, or may have got some. */
+    /** Ends the turn of an account. It waits again if it has more entries, or may have got some. */
     void release(WaitingAccount account, boolean hasMore) {
         lock.lock();
         try {

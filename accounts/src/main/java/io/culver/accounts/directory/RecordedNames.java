@@ -1,0 +1,233 @@
+package io.culver.accounts.directory;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.codec.PastNamesCodec;
+import io.culver.accounts.limits.AccountLimit;
+import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.limits.RecordedNameLimits;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.Registry.Row;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.login.PastNames;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Leads from the id of an account to its login name, which the directory cannot. Nothing is
+ * recorded until {@link #recordAll} is first called; from then on, each new name is recorded before
+ * the directory has it. The directory decides whether a record is right. Thread-safe.
+ */
+public final class RecordedNames {
+    private static final Logger log = LoggerFactory.getLogger(RecordedNames.class);
+
+    /** Exists once names are recorded. The sections of the records begin with its section. */
+    private static final Row IN_USE = new Row("names", "in-use", Octets.wrap(new byte[] {1}));
+
+    private final Registry registry;
+    private final AccountDirectory directory;
+    private final NameForms forms;
+    private final Clock clock;
+    private final Cache<AccountId, Set<DomainName>> domains;
+
+    public RecordedNames(
+            Registry registry, AccountDirectory directory, NameForms forms, Clock clock) {
+        this.registry = registry;
+        this.directory = directory;
+        this.forms = forms;
+        this.clock = clock;
+        domains =
+                Caffeine.newBuilder()
+                        .maximumSize(RecordedNameLimits.KNOWN_DOMAINS)
+                        .expireAfterWrite(RecordedNameLimits.DOMAIN_KEPT)
+                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .executor(Runnable::run)
+                        .build();
+    }
+
+    /** The names of an account; absent unless the directory confirms the present one. */
+    public Optional<PastNames> find(AccountId account) {
+        return stored(account)
+                .map(it -> settled(account, it))
+                .filter(it -> isLogin(account, it.current()));
+    }
+
+    /**
+     * The domain of an account, and another one while it is renamed. Usually reads nothing, and so
+     * may lack what other nodes did in the last seconds.
+     */
+    public Set<DomainName> domainsOf(AccountId account) {
+        Set<DomainName> known = domains.getIfPresent(account);
+        if (known == null) {
+            known =
+                    stored(account).stream()
+                            .flatMap(it ->
+                                    Stream.concat(
+                                            Stream.of(it.periods().getLast()),
+                                            it.intended().stream()))
+                            .flatMap(it -> domainOf(it.login()).stream())
+                            .collect(Collectors.toUnmodifiableSet());
+            domains.put(account, known);
+        }
+        return known;
+    }
+
+    /** The domain of a name, which may be the default one. */
+    public Optional<DomainName> domainOf(LoginName login) {
+        return forms.domainOf(login);
+    }
+
+    /** Reads the whole directory, and records the names of the chosen accounts. */
+    public void recordAll(Predicate<DirectoryEntry> isChosen) {
+        var _ = registry.add(IN_USE);
+        Consumer<DirectoryEntry> visitor =
+                entry -> {
+                    if (isChosen.test(entry)) {
+                        record(entry.account(), entry.login());
+                    }
+                };
+        DirectorySlice.ALL.stream()
+                .gather(
+                        Gatherers.mapConcurrent(
+                                RecordedNameLimits.SLICES_AT_ONCE,
+                                slice -> {
+                                    directory.forEach(slice, visitor);
+                                    return slice;
+                                }))
+                .forEach(_ -> {});
+    }
+
+    /** Runs a change of the directory that gives an account another name, or its first one. */
+    <T> T naming(AccountId account, LoginName from, LoginName to, Supplier<T> change) {
+        boolean wasInUse = isInUse();
+        if (wasInUse) {
+            var intended = Optional.of(new PastNames.Period(to, now()));
+            update(
+                    account,
+                    stored -> {
+                        PastNames names =
+                                stored.map(it -> settled(account, it))
+                                        .orElse(PastNames.of(from, Instant.EPOCH));
+                        return Optional.of(
+                                names.current().equals(to)
+                                        ? names
+                                        : new PastNames(names.periods(), intended));
+                    });
+        }
+        T outcome = change.get();
+        try {
+            if (wasInUse || isInUse()) {
+                record(account, to);
+            }
+        } catch (MailException failure) {
+            log.atDebug()
+                    .setCause(failure)
+                    .log("New name not recorded; the directory confirms it later");
+        }
+        return outcome;
+    }
+
+    /** Deletes the record of an account that is gone for good. */
+    void forget(AccountId account) {
+        var _ = row(account).map(registry::delete);
+    }
+
+    private boolean isInUse() {
+        return registry.find(IN_USE.section(), IN_USE.name()).isPresent();
+    }
+
+    private void record(AccountId account, LoginName login) {
+        update(
+                account,
+                stored -> {
+                    Optional<PastNames> names = stored.map(it -> settled(account, it));
+                    if (names.filter(it -> it.current().equals(login)).isPresent()
+                            || !isLogin(account, login)) {
+                        return names;
+                    }
+                    return Optional.of(
+                            names.map(it -> corrected(it, login))
+                                    .orElse(PastNames.of(login, Instant.EPOCH)));
+                });
+    }
+
+    /**
+     * An earlier version has renamed the account. As the time is unknown, so is its past domain.
+     */
+    private PastNames corrected(PastNames wrong, LoginName login) {
+        return domainOf(wrong.current()).equals(domainOf(login))
+                ? wrong.plus(new PastNames.Period(login, now()), RecordedNameLimits.PERIODS)
+                : PastNames.of(login, now());
+    }
+
+    private PastNames settled(AccountId account, PastNames names) {
+        return names.intended()
+                .filter(it -> isLogin(account, it.login()))
+                .map(it -> names.plus(it, RecordedNameLimits.PERIODS))
+                .orElse(names);
+    }
+
+    private boolean isLogin(AccountId account, LoginName login) {
+        return directory
+                .findQuickly(login)
+                .filter(it -> it.account().equals(account) && it.login().equals(login))
+                .isPresent();
+    }
+
+    private void update(AccountId account, UnaryOperator<Optional<PastNames>> change) {
+        for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
+            Optional<Row> row = row(account);
+            Optional<PastNames> before = row.map(it -> PastNamesCodec.decode(it.value()));
+            Optional<PastNames> after = change.apply(before);
+            if (after.equals(before)) {
+                return;
+            }
+            Octets value = PastNamesCodec.encode(after.orElseThrow());
+            if (row.isPresent()
+                    ? registry.replace(row.get(), value)
+                    : registry.add(new Row(section(account), account.toString(), value))) {
+                domains.invalidate(account);
+                return;
+            }
+        }
+        throw AccountLimit.LOST_RACES.refusal();
+    }
+
+    private Optional<PastNames> stored(AccountId account) {
+        return row(account).map(it -> PastNamesCodec.decode(it.value()));
+    }
+
+    private Optional<Row> row(AccountId account) {
+        return registry.find(section(account), account.toString());
+    }
+
+    private static String section(AccountId account) {
+        return IN_USE.section()
+                + "/"
+                + Math.floorMod(account.value().getLeastSignificantBits(), DirectorySlice.COUNT);
+    }
+
+    private Instant now() {
+        return clock.instant().truncatedTo(ChronoUnit.MILLIS);
+    }
+}

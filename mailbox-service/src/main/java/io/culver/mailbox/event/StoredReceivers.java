@@ -1,0 +1,73 @@
+package io.culver.mailbox.event;
+
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.Registry.Row;
+import io.culver.mailbox.event.codec.ReceiverCodec;
+import io.culver.mailbox.event.domain.EventReceiver;
+import io.culver.mailbox.limits.EventLimits;
+import io.culver.model.Octets;
+import java.util.List;
+import java.util.Optional;
+
+/** The receivers and their last errors, in the registry. */
+record StoredReceivers(Registry registry) {
+    private static final String RECEIVERS = "receiver";
+    private static final String ERRORS = "receiver-error";
+
+    /** In the order of their names. Two that were added at once can exceed the bound. */
+    List<EventReceiver> all() {
+        return registry.list(RECEIVERS, "", 2 * EventLimits.RECEIVERS).stream()
+                .map(it -> ReceiverCodec.receiver(it.value()))
+                .toList();
+    }
+
+    Optional<EventReceiver> find(EventReceiver.Name name) {
+        return registry.find(RECEIVERS, name.toString())
+                .map(it -> ReceiverCodec.receiver(it.value()));
+    }
+
+    /** Returns false if its name is taken. */
+    boolean add(EventReceiver receiver) {
+        return registry.add(
+                new Row(RECEIVERS, receiver.name().toString(), ReceiverCodec.encode(receiver)));
+    }
+
+    /** If this changes nothing, another caller has done the same. */
+    void markRemoved(EventReceiver receiver) {
+        var _ =
+                row(receiver)
+                        .map(it -> registry.replace(it, ReceiverCodec.encode(receiver.removed())));
+    }
+
+    void delete(EventReceiver receiver) {
+        var _ = errorRow(receiver).map(registry::delete);
+        var _ = row(receiver).map(registry::delete);
+    }
+
+    private Optional<Row> row(EventReceiver receiver) {
+        return registry.find(RECEIVERS, receiver.name().toString())
+                .filter(it -> ReceiverCodec.receiver(it.value()).number() == receiver.number());
+    }
+
+    Optional<EventReceiver.Failure> lastError(EventReceiver receiver) {
+        return errorRow(receiver).map(it -> ReceiverCodec.failure(it.value()));
+    }
+
+    /** Of nodes that note one at the same time, one wins. */
+    void note(EventReceiver receiver, EventReceiver.Failure failure) {
+        Octets value = ReceiverCodec.encode(failure);
+        var _ =
+                errorRow(receiver)
+                        .map(it -> registry.replace(it, value))
+                        .orElseGet(() ->
+                                registry.add(
+                                        new Row(
+                                                ERRORS,
+                                                Integer.toString(receiver.number()),
+                                                value)));
+    }
+
+    private Optional<Row> errorRow(EventReceiver receiver) {
+        return registry.find(ERRORS, Integer.toString(receiver.number()));
+    }
+}

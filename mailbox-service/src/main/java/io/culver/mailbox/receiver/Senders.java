@@ -1,0 +1,156 @@
+package io.culver.mailbox.receiver;
+
+import io.culver.mailbox.limits.ReceiverLimits;
+import io.culver.mailbox.owner.Bookmark;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.store.LogPositions.Stored;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The threads that serve one receiver on this node. Accounts take turns, and one sender has an
+ * account at a time. Thread-safe.
+ */
+public final class Senders {
+    private static final Logger log = LoggerFactory.getLogger(Senders.class);
+
+    private final StoredPositions positions;
+    private final Peers peers;
+    private final int count;
+    private final PositionListing listing;
+    private final WaitingAccounts waiting = new WaitingAccounts();
+    private final CountDownLatch stopped;
+
+    /** Takes note of accounts from now on, and serves them once it is started. */
+    public Senders(StoredPositions positions, Peers peers, int count) {
+        this.positions = positions;
+        this.peers = peers;
+        this.count = count;
+        stopped = new CountDownLatch(count);
+        listing =
+                new PositionListing(
+                        positions,
+                        peers,
+                        this::resume,
+                        () -> waiting.size() > ReceiverLimits.WAITING_ACCOUNTS / 2);
+    }
+
+    /**
+     * Begins to send.
+     *
+     * @param threads run each task on a thread of its own
+     * @param pause throws {@link CancellationException} when sending ends
+     */
+    public void start(Turns turns, Executor threads, Pause pause) {
+        for (int i = 0; i < count; i++) {
+            threads.execute(() -> send(turns, pause));
+        }
+        threads.execute(() -> listing.run(pause));
+    }
+
+    /** Serves an account after a commit of this node. Returns at once. */
+    public void committed(AccountId account, Optional<Bookmark> base) {
+        add(new WaitingAccount(account, base, false));
+    }
+
+    /** Serves an account that a listing has found. Returns at once. */
+    public void resume(AccountId account) {
+        add(new WaitingAccount(account, Optional.empty(), true));
+    }
+
+    private void add(WaitingAccount account) {
+        if (!waiting.add(account)) {
+            listing.request();
+        }
+    }
+
+    /** Lets the next listing begin soon. */
+    public void listSoon() {
+        listing.request();
+    }
+
+    /** The number of accounts that wait in memory, or are being served. */
+    public int waiting() {
+        return waiting.size();
+    }
+
+    private void send(Turns turns, Pause pause) {
+        try {
+            for (var next = waiting.take(); next.isPresent(); next = waiting.take()) {
+                waiting.release(next.get(), serve(next.get(), turns, pause));
+            }
+        } catch (CancellationException _) {
+            // The node is stopping. The positions show its successor where to resume.
+        } finally {
+            stopped.countDown();
+        }
+    }
+
+    /** Returns whether the account needs another turn. */
+    private boolean serve(WaitingAccount account, Turns turns, Pause pause) {
+        try {
+            if (!account.takeRequest() && peers.belongsElsewhere(account.account())) {
+                listing.pass(account.account());
+                return false;
+            }
+            Turns.Result result =
+                    positions
+                            .find(account.account())
+                            .map(row -> take(account, row, turns))
+                            .orElse(Turns.Result.DONE);
+            account.storeWorked();
+            if (result == Turns.Result.RECEIVER_FAILED) {
+                turns.awaitRetry(pause);
+            }
+            return result != Turns.Result.DONE;
+        } catch (CancellationException end) {
+            throw end;
+        } catch (RuntimeException failure) {
+            pause.forAbout(ReceiverLimits.STORE_PAUSE);
+            if (account.retriesStore()) {
+                return true;
+            }
+            log.atWarn()
+                    .addKeyValue("receiver", positions.receiver().number())
+                    .addKeyValue("account", account.account())
+                    .setCause(failure)
+                    .log("What a receiver waits for could not be read; the next listing retries");
+            return false;
+        }
+    }
+
+    private Turns.Result take(WaitingAccount account, Stored row, Turns turns) {
+        try {
+            return turns.take(account, row);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
+                throw failure;
+            }
+            positions.forget(account.account(), row);
+            return Turns.Result.DONE;
+        }
+    }
+
+    /** Begins no further turn. */
+    public void stop() {
+        waiting.close();
+    }
+
+    /** Waits for a while until the turns that had begun have stored their positions. */
+    public void awaitStop() {
+        try {
+            var _ = stopped.await(ReceiverLimits.CLOSING_TIME.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

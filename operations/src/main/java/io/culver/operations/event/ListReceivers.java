@@ -1,0 +1,86 @@
+package io.culver.operations.event;
+
+import io.culver.mailbox.event.Receivers;
+import io.culver.mailbox.event.domain.EventKind;
+import io.culver.mailbox.event.domain.EventReceiver;
+import io.culver.model.DomainName;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.TextForms;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** There are few, so it has no pages. */
+@Description(
+        name = "receiver list",
+        right = Right.CONTENT,
+        reads = true,
+        limitsItself = true,
+        text = "Lists the receivers of events.")
+public record ListReceivers() implements Operation<ListReceivers.All> {
+    /**
+     * One receiver.
+     *
+     * @param domain absent for all
+     * @param isRemoved whether its removal has begun
+     */
+    public record Listed(
+            ReceiverName name,
+            Optional<DomainName> domain,
+            List<EventKind> kinds,
+            Optional<String> address,
+            Instant added,
+            boolean isRemoved) {
+        static Listed of(EventReceiver it) {
+            return new Listed(
+                    new ReceiverName(it.name().value()),
+                    it.name().domain(),
+                    it.kinds().stream().sorted().toList(),
+                    it.address().map(Object::toString),
+                    it.added(),
+                    it.isRemoved());
+        }
+
+        void print(Output out) {
+            out.line(
+                    "%s  %s  %s  %s%s",
+                    name,
+                    domain.map(DomainName::value).orElse("all domains"),
+                    kinds.stream().map(TextForms::format).collect(Collectors.joining(",")),
+                    address.orElse("no address"),
+                    isRemoved ? "  (half removed: run receiver remove again)" : "");
+        }
+    }
+
+    /** In the order of their names. */
+    public record All(List<Listed> receivers) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-receivers");
+    }
+
+    @Override
+    public All run(Services on) {
+        return new All(
+                on.get(Receivers.class).all().stream()
+                        .filter(it ->
+                                it.name()
+                                        .domain()
+                                        .map(on.caller()::has)
+                                        .orElse(on.caller().hasAllDomains()))
+                        .map(Listed::of)
+                        .toList());
+    }
+
+    @Override
+    public void print(All all, Output out) {
+        all.receivers().forEach(it -> it.print(out));
+    }
+}

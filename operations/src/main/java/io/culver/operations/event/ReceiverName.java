@@ -1,0 +1,29 @@
+package io.culver.operations.event;
+
+import io.culver.mailbox.event.domain.EventReceiver;
+import io.culver.model.DomainName;
+import io.culver.operations.api.TextValue;
+import java.util.Optional;
+
+/** The name of a receiver within its domain. */
+public record ReceiverName(String value) implements TextValue {
+    /** The help text of the argument. */
+    static final String TEXT = "The name of the receiver.";
+
+    /** The help text of the domain beside it. */
+    static final String DOMAIN =
+            "The domain of the receiver. Without it, a receiver of all domains is meant.";
+
+    public ReceiverName {
+        var _ = new EventReceiver.Name(value, Optional.empty());
+    }
+
+    EventReceiver.Name in(Optional<DomainName> domain) {
+        return new EventReceiver.Name(value, domain);
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

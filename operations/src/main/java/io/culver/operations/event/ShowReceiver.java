@@ -1,0 +1,61 @@
+package io.culver.operations.event;
+
+import io.culver.mailbox.event.Receivers;
+import io.culver.mailbox.event.domain.EventReceiver;
+import io.culver.mailbox.limits.EventLimits;
+import io.culver.model.DomainName;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Lists the receiver's positions to count its backlog. */
+@Description(
+        name = "receiver show",
+        right = Right.CONTENT,
+        reads = true,
+        text = "Shows a receiver, how many accounts have events for it, and its last error.")
+public record ShowReceiver(
+        @Argument(text = ReceiverName.TEXT) ReceiverName name,
+        @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)
+        implements Operation<ShowReceiver.Shown> {
+    public record LastError(Instant time, String reason) {}
+
+    /**
+     * A receiver and its backlog.
+     *
+     * @param waitingAccounts those that may have events for it; counted up to 100,000
+     */
+    public record Shown(
+            ListReceivers.Listed receiver, int waitingAccounts, Optional<LastError> lastError) {}
+
+    @Override
+    public Audit audit() {
+        return new Audit("show-receiver", name.in(domain).toString(), "", "");
+    }
+
+    @Override
+    public Shown run(Services on) {
+        Receivers receivers = on.get(Receivers.class);
+        EventReceiver receiver = receivers.require(name.in(domain));
+        return new Shown(
+                ListReceivers.Listed.of(receiver),
+                receivers.waitingAccounts(receiver),
+                receivers.lastError(receiver).map(it -> new LastError(it.time(), it.reason())));
+    }
+
+    @Override
+    public void print(Shown shown, Output out) {
+        shown.receiver().print(out);
+        boolean isCut = shown.waitingAccounts() >= EventLimits.COUNTED_ACCOUNTS;
+        out.line(
+                "accounts with waiting events: %d%s",
+                shown.waitingAccounts(), isCut ? " or more" : "");
+        shown.lastError().ifPresent(it -> out.line("last error: %s  %s", it.time(), it.reason()));
+    }
+}
