@@ -26,8 +26,18 @@ public sealed interface Origin {
     /** The account's Sieve script, which ran in an LMTP session. */
     record Filter(String session) implements Origin {}
 
-    /** An operator's command. */
-    record Operator() implements Origin {}
+    /**
+     * An operation: a command, or a call over HTTP.
+     *
+     * @param by the caller over HTTP; absent for a command
+     * @param isUser whether the caller is the account's user, and no administrator
+     */
+    record Operator(Optional<LoginName> by, boolean isUser) implements Origin {
+        /** A command on the server. */
+        public Operator() {
+            this(Optional.empty(), false);
+        }
+    }
 
     /**
      * The client of a login, as its front end reported it when the change was made.

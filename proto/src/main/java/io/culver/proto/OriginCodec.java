@@ -1,6 +1,7 @@
 package io.culver.proto;
 
 import com.google.protobuf.ByteString;
+import io.culver.model.LoginName;
 import io.culver.model.Origin;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.model.v1.ModelProto.Origin.Kind;
@@ -27,7 +28,11 @@ public final class OriginCodec {
                     message.setKind(Kind.DELIVERY).setSession(session).build();
             case Origin.Filter(var session) ->
                     message.setKind(Kind.FILTER).setSession(session).build();
-            case Origin.Operator _ -> message.setKind(Kind.OPERATOR).build();
+            case Origin.Operator(var by, var isUser) ->
+                    message.setKind(Kind.OPERATOR)
+                            .setCaller(by.map(LoginName::value).orElse(""))
+                            .setByUser(isUser)
+                            .build();
         };
     }
 
@@ -39,7 +44,7 @@ public final class OriginCodec {
         return message.build();
     }
 
-    /** Never fails: kinds of later versions are unknown, and so is a malformed address. */
+    /** Never fails: kinds of later versions are unknown, and so is what is malformed. */
     public static Origin decode(ModelProto.Origin message) {
         return switch (message.getKind()) {
             case LOGIN ->
@@ -50,9 +55,17 @@ public final class OriginCodec {
                             new Origin.Client(message.getProgram(), address(message.getAddress())));
             case DELIVERY -> new Origin.Delivery(message.getSession());
             case FILTER -> new Origin.Filter(message.getSession());
-            case OPERATOR -> new Origin.Operator();
+            case OPERATOR -> new Origin.Operator(caller(message.getCaller()), message.getByUser());
             case KIND_UNSPECIFIED, UNRECOGNIZED -> Origin.UNKNOWN;
         };
+    }
+
+    private static Optional<LoginName> caller(String name) {
+        try {
+            return name.isEmpty() ? Optional.empty() : Optional.of(new LoginName(name));
+        } catch (IllegalArgumentException malformed) {
+            return Optional.empty();
+        }
     }
 
     private static Optional<InetAddress> address(ByteString octets) {

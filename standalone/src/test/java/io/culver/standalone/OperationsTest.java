@@ -209,10 +209,18 @@ class OperationsTest {
         Commands.addAccount(client, name.value());
         try (ImapClient imap = Commands.logIn(server, name.value())) {
             imap.append("INBOX", "Subject: a\r\n\r\n".getBytes(StandardCharsets.UTF_8)).orThrow();
-            var restore = new RestoreMailboxes(name, Instant.now(), inbox, new MailboxName("Then"));
+            var restore =
+                    new RestoreMailboxes(
+                            name,
+                            Instant.now(),
+                            inbox,
+                            Optional.of(new MailboxName("Then")),
+                            false);
             assertEquals(
-                    List.of(new RestoreMailboxes.NewMailbox(new MailboxName("Then/INBOX"), 1)),
-                    operations.run(restore).mailboxes());
+                    List.of("Then/INBOX 1"),
+                    operations.run(restore).mailboxes().stream()
+                            .map(it -> it.name() + " " + it.messages())
+                            .toList());
             awaitAudit("restore-mailboxes", name, "success");
 
             imap.command("DELETE Then/INBOX").orThrow();
@@ -244,7 +252,8 @@ class OperationsTest {
                 Optional.empty(),
                 messageId,
                 Optional.empty(),
-                new MailboxName("Back"));
+                Optional.of(new MailboxName("Back")),
+                false);
     }
 
     private void awaitAudit(String action, LoginName account, String more)

@@ -89,6 +89,8 @@ public final class Decider {
             case Request.ReplaceMessage it -> messages.replace(it);
             case Request.StoreFlags it -> messages.store(it);
             case Request.RestoreSeen it -> messages.restoreSeen(it);
+            case Request.RestoreMessages it -> messages.restore(it);
+            case Request.RemoveCopies it -> messages.removeCopies(it);
             case Request.Expunge it -> messages.expunge(it);
             case Request.RemoveMessages it -> messages.remove(it);
             case Request.ExpireMessages it -> messages.expire(it);

@@ -13,8 +13,23 @@ public final class DiscardedMail {
      * counts as the nearest one above it that has one.
      */
     public static Optional<SpecialUse> kindOf(AccountState state, MailboxState mailbox) {
-        Optional<SpecialUse> use = mailbox.use();
-        Optional<MailboxName> above = mailbox.name().parent();
+        return kindOf(state, mailbox.use(), mailbox.name().parent());
+    }
+
+    /** The same for a mailbox that has this name, or would have. */
+    public static Optional<SpecialUse> kindOf(AccountState state, MailboxName name) {
+        return kindOf(state, Optional.empty(), Optional.of(name));
+    }
+
+    /** Whether a mailbox of this name is the trash, or would be in it. */
+    public static boolean isInTrash(AccountState state, MailboxName name) {
+        return kindOf(state, name).equals(Optional.of(SpecialUse.TRASH));
+    }
+
+    private static Optional<SpecialUse> kindOf(
+            AccountState state, Optional<SpecialUse> own, Optional<MailboxName> next) {
+        Optional<SpecialUse> use = own;
+        Optional<MailboxName> above = next;
         while (use.isEmpty() && above.isPresent()) {
             use = state.mailbox(above.get()).flatMap(MailboxState::use);
             above = above.get().parent();

@@ -6,6 +6,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.SharingLimits;
 import io.culver.model.Actor;
 import io.culver.model.CopyResult;
+import io.culver.model.EmailId;
 import io.culver.model.ExpungeResult;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
@@ -20,8 +21,12 @@ import io.culver.model.StoreResult;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,6 +50,26 @@ final class MessageDecisions {
                 request.messages().size(),
                 request.messages().stream().mapToLong(it -> it.size().octets()).sum());
         return new Decision.Write(change);
+    }
+
+    Decision restore(Request.RestoreMessages request) {
+        Set<EmailId> missing = new HashSet<>();
+        request.messages().forEach(it -> missing.add(it.email()));
+        Collection<MailboxState> mailboxes =
+                switch (request.scope()) {
+                    case MAILBOX -> List.of(requireTarget(request.mailbox()));
+                    case ACCOUNT -> state.mailboxes();
+                };
+        for (MailboxState mailbox : mailboxes) {
+            for (SelectedRows it : mailbox.messages().select(Messages.ALL, request.planned())) {
+                it.rows().stream().forEach(row -> missing.remove(it.segment().email(row)));
+            }
+        }
+        List<NewMessage> rest =
+                request.messages().stream().filter(it -> missing.contains(it.email())).toList();
+        return rest.isEmpty()
+                ? new Decision.Nothing(new Answer.Done(state.seq()))
+                : append(new Request.AppendMessages(request.mailbox(), rest));
     }
 
     Decision replace(Request.ReplaceMessage request) {
@@ -153,6 +178,17 @@ final class MessageDecisions {
             throw new MailException(MailError.CANNOT, "The mailbox was reset");
         }
         return expunged(mailbox.id(), Messages.uidsOf(mailbox.messages().select(request.uids())));
+    }
+
+    Decision removeCopies(Request.RemoveCopies request) {
+        MailboxState mailbox = state.requireMailbox(request.mailbox());
+        var copies = new SpareCopies(state, Map.of(mailbox.id(), request.uids()));
+        UidSet.Builder spare = UidSet.builder();
+        mailbox.messages().select(request.uids()).stream()
+                .flatMap(SelectedRows::stream)
+                .filter(it -> copies.isSpare(mailbox, it.email()))
+                .forEach(it -> spare.add(it.uid()));
+        return expunged(mailbox.id(), spare.build());
     }
 
     Decision expire(Request.ExpireMessages request) {

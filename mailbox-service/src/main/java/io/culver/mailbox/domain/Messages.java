@@ -24,6 +24,8 @@ import java.util.Set;
 public final class Messages {
     public static final Messages NONE = new Messages(List.of());
 
+    static final UidSet ALL = UidSet.of(new Uid(1), new Uid(Uid.MAX));
+
     /** Adjacent segments with at most this many messages together are joined. */
     private static final int JOINED_ROWS = MailboxLimits.SEGMENT_ROWS / 2;
 
@@ -159,6 +161,11 @@ public final class Messages {
             }
         }
         return found;
+    }
+
+    /** All messages, by segment. */
+    public List<SelectedRows> all() {
+        return select(ALL);
     }
 
     /** The existing messages with these UIDs, by segment; segments without any are left out. */

@@ -7,7 +7,6 @@ import io.culver.model.InternalDate;
 import io.culver.model.MessageRow;
 import io.culver.model.ThreadId;
 import io.culver.model.Uid;
-import io.culver.model.UidSet;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -32,23 +31,29 @@ public record NewMessage(
 
     /** All messages of a mailbox, to be appended to another one. */
     public static List<NewMessage> all(Messages messages) {
-        return all(messages.select(UidSet.of(new Uid(1), new Uid(Uid.MAX))));
+        return all(messages.all());
     }
 
     /** These messages of a mailbox, to be appended to another one. */
     public static List<NewMessage> all(List<SelectedRows> selected) {
-        return selected.stream().flatMap(NewMessage::all).toList();
+        return stream(selected).toList();
     }
 
-    private static Stream<NewMessage> all(SelectedRows selected) {
-        Segment segment = selected.segment();
-        return selected.rows().stream()
-                .mapToObj(row -> of(segment.row(row), segment.sentDate(row)));
+    /** As {@link #all(List)}, one segment at a time. */
+    public static Stream<NewMessage> stream(List<SelectedRows> selected) {
+        return selected.stream()
+                .flatMap(it -> it.rows().stream().mapToObj(row -> of(it.segment(), row)));
     }
 
-    private static NewMessage of(MessageRow row, Optional<LocalDate> sentDate) {
+    /** One message of a mailbox, to be appended to another one. */
+    public static NewMessage of(Segment segment, int row) {
         return new NewMessage(
-                row.email(), row.size(), row.flags(), row.internalDate(), sentDate, row.thread());
+                segment.email(row),
+                segment.size(row),
+                segment.flags().get(row),
+                segment.internalDate(row),
+                segment.sentDate(row),
+                segment.thread(row));
     }
 
     MessageRow row(Uid uid, Stamp stamp) {

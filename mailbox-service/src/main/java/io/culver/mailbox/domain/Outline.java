@@ -51,6 +51,8 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.ReplaceMessage _,
                     Request.StoreFlags _,
                     Request.RestoreSeen _,
+                    Request.RestoreMessages _,
+                    Request.RemoveCopies _,
                     Request.Expunge _,
                     Request.RemoveMessages _,
                     Request.ExpireMessages _,

@@ -212,6 +212,8 @@ public final class Permissions {
             case Request.Subscribe _,
                     Request.Unsubscribe _,
                     Request.RememberIds _,
+                    Request.RestoreMessages _,
+                    Request.RemoveCopies _,
                     Request.RemoveMessages _,
                     Request.ExpireMessages _,
                     Request.RenewUidValidity _,

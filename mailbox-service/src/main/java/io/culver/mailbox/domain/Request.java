@@ -108,6 +108,35 @@ public sealed interface Request {
      */
     record RestoreSeen(MailboxId mailbox, UidSet uids, boolean isSeen) implements Request {}
 
+    /**
+     * Appends messages from the past, except those that were restored meanwhile: whose content a
+     * message has that changed after {@code planned}. Answers {@link Answer.Done} if none is left.
+     * Fails as {@link AppendMessages}.
+     */
+    record RestoreMessages(
+            MailboxName mailbox, List<NewMessage> messages, ModSeq planned, Scope scope)
+            implements Request {
+        /** Where a restored message counts. */
+        public enum Scope {
+            MAILBOX,
+            ACCOUNT
+        }
+
+        public RestoreMessages {
+            messages = List.copyOf(messages);
+        }
+
+        public RestoreMessages with(List<NewMessage> others) {
+            return new RestoreMessages(mailbox, others, planned, scope);
+        }
+    }
+
+    /**
+     * Expunges those of the messages that are {@link SpareCopies}. Can fail with {@code
+     * NO_SUCH_MAILBOX}.
+     */
+    record RemoveCopies(MailboxId mailbox, UidSet uids) implements Request {}
+
     /** Expunges those of the messages that have \Deleted. Can fail with {@code NO_SUCH_MAILBOX}. */
     record Expunge(MailboxId mailbox, UidSet uids) implements Request {}
 

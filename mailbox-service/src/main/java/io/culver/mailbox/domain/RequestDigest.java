@@ -42,6 +42,11 @@ public record RequestDigest(int value) {
             }
             case Request.RestoreSeen it ->
                     text.add("seen").add(it.mailbox()).add(it.uids()).add(it.isSeen() ? "+" : "-");
+            case Request.RestoreMessages it -> {
+                text.add("restore").add(it.mailbox()).add(it.planned().value());
+                it.messages().forEach(text::add);
+            }
+            case Request.RemoveCopies it -> text.add("spare").add(it.mailbox()).add(it.uids());
             case Request.Expunge it -> text.add("expunge").add(it.mailbox()).add(it.uids());
             case Request.RemoveMessages it -> text.add("remove").add(it.mailbox()).add(it.uids());
             case Request.ExpireMessages it ->

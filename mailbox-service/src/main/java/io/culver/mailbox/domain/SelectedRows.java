@@ -23,6 +23,17 @@ public record SelectedRows(int position, Segment segment, BitSet rows) {
                 .mapToObj(segment::row);
     }
 
+    /** The same messages, which keep at most twice their own size on the heap. */
+    public SelectedRows compact() {
+        if (2 * rows.cardinality() >= segment.count()) {
+            return this;
+        }
+        SegmentBuilder only = new SegmentBuilder();
+        rows.stream().forEach(row -> only.add(segment, row));
+        Segment small = only.build();
+        return new SelectedRows(position, small, small.allRows());
+    }
+
     /** The size of these messages. */
     long octets() {
         return segment.octets(rows);

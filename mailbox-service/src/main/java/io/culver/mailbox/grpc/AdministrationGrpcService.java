@@ -330,7 +330,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
                 .setMessages(line.messages())
                 .setDetail(line.detail())
                 .setUser(line.user())
-                .setOrigin(OriginCodec.encode(line.origin()))
+                .setOrigin(OriginCodec.encode(line.author().origin()))
                 .build();
     }
 

@@ -1,41 +1,46 @@
 package io.culver.mailbox.history;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
-import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.NewMailbox;
+import io.culver.mailbox.limits.PastLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.PastVisitor;
 import io.culver.model.AccountId;
-import io.culver.model.AclEntry;
-import io.culver.model.AclIdentifier;
-import io.culver.model.Actor;
 import io.culver.model.AnnotationName;
 import io.culver.model.FlagChange;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
-import io.culver.model.Origin;
 import io.culver.model.UidSet;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Lists the changes of an account for the operator. */
+/** Lists the changes of an account. */
 public final class AccountHistory {
     /** Maximum number of UID ranges or annotation names on one line. */
     private static final int SHOWN_RANGES = 20;
 
     private final AccountOwners owners;
     private final Groups groups;
+
+    /** Where the last pages ended, so that the next ones need not begin at a checkpoint. */
+    private final Cache<AccountId, Bookmark> bookmarks =
+            Caffeine.newBuilder().maximumSize(PastLimits.BOOKMARKS).executor(Runnable::run).build();
 
     public AccountHistory(AccountOwners owners, Groups groups) {
         this.owners = owners;
@@ -46,21 +51,50 @@ public final class AccountHistory {
      * One change.
      *
      * @param kind the operation in one word
-     * @param mailbox its name at that time; {@code from -> to} for two mailboxes
+     * @param mailboxes their names at that time: none, one, or source and target
      * @param messages the number of messages that it affected
-     * @param detail UIDs and changed flags, or the names of annotations
-     * @param user who made it, if they used a mailbox of another user; else empty
-     * @param origin the session in which it was made
+     * @param uids at most {@link #SHOWN_RANGES} ranges of them; empty if it names no messages
      */
     public record Line(
             Instant time,
             ModSeq seq,
             String kind,
-            String mailbox,
+            List<MailboxName> mailboxes,
             long messages,
-            String detail,
-            String user,
-            Origin origin) {}
+            String uids,
+            Change change,
+            Author author) {
+        /** {@code from -> to} for two mailboxes. */
+        public String mailbox() {
+            return mailboxes.stream().map(MailboxName::value).collect(Collectors.joining(" -> "));
+        }
+
+        /** The names of the annotations that it changed; their values are private. */
+        public List<String> annotations() {
+            return change instanceof Change.MetadataChanged it
+                    ? it.names().stream().limit(SHOWN_RANGES).map(AnnotationName::value).toList()
+                    : List.of();
+        }
+
+        /** UIDs and changed flags, an entry of an access control list, or annotations. */
+        public String detail() {
+            if (change instanceof Change.FlagsChanged it) {
+                return uids + " " + flagText(it.change());
+            }
+            if (change instanceof Change.AclChanged it) {
+                return it.entry().name() + " " + it.entry().rights();
+            }
+            return uids + String.join(" ", annotations());
+        }
+
+        /** Who made it, if they used a mailbox of another user; else empty. */
+        public String user() {
+            return author.guestName()
+                    .map(LoginName::value)
+                    .or(() -> author.guest().map(AccountId::toString))
+                    .orElse("");
+        }
+    }
 
     /** Selects changes by mailbox and time; an empty field selects all. */
     public record ChangeFilter(
@@ -72,166 +106,132 @@ public final class AccountHistory {
      */
     public void list(AccountId account, ChangeFilter filter, Consumer<Line> out) {
         AccountOwner owner = owners.owner(account);
-        var writer = new LineWriter(filter, users(owner.current()), out);
-        var _ = owner.replay(filter.since(), writer);
+        var _ = owner.replay(filter.since(), writer(owner, filter, out, () -> false));
     }
 
-    /** The users in groups with which mailboxes are shared. */
-    private Map<AccountId, LoginName> users(AccountState account) {
-        Map<AccountId, LoginName> users = new HashMap<>();
-        account.mailboxes().stream()
-                .flatMap(it -> it.acl().groups().stream())
-                .distinct()
-                .forEach(group -> users.putAll(groups.accounts(group)));
-        return users;
+    /** As {@link #list}, but at most {@code limit} changes, which follow the one {@code after}. */
+    public List<Line> page(
+            AccountId account, ChangeFilter filter, Optional<ModSeq> after, int limit) {
+        AccountOwner owner = owners.owner(account);
+        List<Line> lines = new ArrayList<>();
+        PastVisitor writer = writer(owner, filter, lines::add, () -> lines.size() == limit);
+        if (after.isEmpty()) {
+            var _ = owner.replay(filter.since(), writer);
+        } else {
+            var near = Optional.ofNullable(bookmarks.getIfPresent(account));
+            bookmarks.put(account, owners.follow(account, after.get(), near, writer));
+        }
+        return lines;
     }
 
-    /** Passes on the selected changes. */
-    private record LineWriter(
-            ChangeFilter filter, Map<AccountId, LoginName> users, Consumer<Line> out)
-            implements PastVisitor {
-        @Override
-        public boolean visit(AccountState before, ModSeq seq, Entry entry) {
-            if (filter.until().filter(it -> !entry.time().isBefore(it)).isPresent()) {
+    /** As {@link #page}, but the latest change first: those that precede the one {@code before}. */
+    public List<Line> latest(
+            AccountId account, ChangeFilter filter, Optional<ModSeq> before, int limit) {
+        AccountOwner owner = owners.owner(account);
+        Deque<Line> lines = new ArrayDeque<>();
+        Consumer<Line> keepLatest =
+                line -> {
+                    lines.addFirst(line);
+                    if (lines.size() > limit) {
+                        lines.removeLast();
+                    }
+                };
+        PastVisitor writer = writer(owner, filter, keepLatest, () -> false);
+        var _ =
+                owner.replay(
+                        filter.since(),
+                        (state, seq, entry) ->
+                                before.map(it -> it.isAfter(seq)).orElse(true)
+                                        && writer.visit(state, seq, entry));
+        return List.copyOf(lines);
+    }
+
+    private PastVisitor writer(
+            AccountOwner owner, ChangeFilter filter, Consumer<Line> out, BooleanSupplier isFull) {
+        var authors = new Authors(owner.current(), groups);
+        return (before, seq, entry) -> {
+            if (isFull.getAsBoolean()
+                    || filter.until().filter(it -> !entry.time().isBefore(it)).isPresent()) {
                 return false;
             }
-            boolean isSelected = filter.since().filter(entry.time()::isBefore).isEmpty();
-            if (isSelected) {
-                Summary summary = summarize(before, entry.change());
-                boolean isOther =
-                        filter.mailbox()
-                                .filter(it -> !summary.mailboxes.contains(it.value()))
-                                .isPresent();
-                if (!isOther) {
-                    out.accept(summary.at(entry, seq, user(before, entry.actor())));
+            if (filter.since().filter(entry.time()::isBefore).isEmpty()) {
+                Summary it = summarize(before, entry.change());
+                if (filter.mailbox().map(it.mailboxes::contains).orElse(true)) {
+                    Author author = authors.of(new PastChange(before, seq, entry));
+                    out.accept(
+                            new Line(
+                                    entry.time(),
+                                    seq,
+                                    it.kind,
+                                    it.mailboxes,
+                                    it.messages,
+                                    it.uids,
+                                    entry.change(),
+                                    author));
                 }
             }
             return true;
-        }
-
-        /** The login name by which the account was shared with the user, or their present one. */
-        private String user(AccountState account, Actor actor) {
-            return switch (actor) {
-                case Actor.Owner _ -> "";
-                case Actor.Guest user ->
-                        account.mailboxes().stream()
-                                .flatMap(it -> it.acl().entries().stream())
-                                .map(AclEntry::identifier)
-                                .filter(it -> it instanceof AclIdentifier.User && it.includes(user))
-                                .map(AclIdentifier::name)
-                                .findFirst()
-                                .orElseGet(() -> nameOf(user.account()));
-            };
-        }
-
-        private String nameOf(AccountId user) {
-            LoginName name = users.get(user);
-            return name == null ? user.toString() : name.value();
-        }
+        };
     }
 
     /** A change without its time and position. */
-    private record Summary(String kind, List<String> mailboxes, long messages, String detail) {
-        Line at(Entry entry, ModSeq seq, String user) {
-            return new Line(
-                    entry.time(),
-                    seq,
-                    kind,
-                    String.join(" -> ", mailboxes),
-                    messages,
-                    detail,
-                    user,
-                    entry.origin());
-        }
-    }
+    private record Summary(String kind, List<MailboxName> mailboxes, long messages, String uids) {}
 
     private static Summary summarize(AccountState before, Change change) {
+        Function<MailboxId, MailboxName> name = id -> before.requireMailbox(id).name();
         return switch (change) {
-            case Change.MailboxesCreated it ->
-                    ofMailboxes("create", it.created().getLast().name().value());
-            case Change.MailboxDeleted it ->
-                    new Summary(
-                            "delete", List.of(name(before, it.mailbox())), count(before, it), "");
-            case Change.MailboxesRenamed it ->
-                    ofMailboxes("rename", it.from().value(), it.to().value());
+            case Change.MailboxesCreated it -> ofMailboxes("create", it.created().getLast().name());
+            case Change.MailboxDeleted it -> {
+                MailboxState mailbox = before.requireMailbox(it.mailbox());
+                yield new Summary(
+                        "delete", List.of(mailbox.name()), mailbox.messages().count(), "");
+            }
+            case Change.MailboxesRenamed it -> ofMailboxes("rename", it.from(), it.to());
             case Change.InboxEmptied it ->
-                    ofMessages("rename", it.uids(), name(before, it.inbox()), last(it.created()));
-            case Change.Subscribed it -> ofMailboxes("subscribe", it.name().value());
-            case Change.Unsubscribed it -> ofMailboxes("unsubscribe", it.name().value());
+                    ofMessages(
+                            "rename",
+                            it.uids(),
+                            name.apply(it.inbox()),
+                            it.created().getLast().name());
+            case Change.Subscribed it -> ofMailboxes("subscribe", it.name());
+            case Change.Unsubscribed it -> ofMailboxes("unsubscribe", it.name());
             case Change.MessagesAppended it ->
-                    ofMessages("append", it.uids(), name(before, it.mailbox()));
+                    ofMessages("append", it.uids(), name.apply(it.mailbox()));
             case Change.MessageReplaced it ->
-                    ofMessages("replace", UidSet.of(it.uid()), name(before, it.mailbox()));
+                    ofMessages("replace", UidSet.of(it.uid()), name.apply(it.mailbox()));
             case Change.FlagsChanged it ->
-                    new Summary(
-                            "store",
-                            List.of(name(before, it.mailbox())),
-                            it.changed().size(),
-                            uidList(it.changed()) + " " + flagText(it.change()));
+                    ofMessages("store", it.changed(), name.apply(it.mailbox()));
             case Change.MessagesExpunged it ->
-                    ofMessages("expunge", it.uids(), name(before, it.mailbox()));
+                    ofMessages("expunge", it.uids(), name.apply(it.mailbox()));
             case Change.MessagesCopied it ->
                     ofMessages(
                             "copy",
                             it.sourceUids(),
-                            name(before, it.source()),
-                            name(before, it.target()));
+                            name.apply(it.source()),
+                            name.apply(it.target()));
             case Change.MessagesMoved it ->
                     ofMessages(
                             "move",
                             it.sourceUids(),
-                            name(before, it.source()),
-                            name(before, it.target()));
+                            name.apply(it.source()),
+                            name.apply(it.target()));
             case Change.EmailIdsReserved it -> new Summary("reserve", List.of(), it.count(), "");
-            case Change.UidValidityRenewed _ -> new Summary("resync", List.of(), 0, "");
-            case Change.QuotaChanged _ -> new Summary("quota", List.of(), 0, "");
+            case Change.UidValidityRenewed _ -> ofMailboxes("resync");
+            case Change.QuotaChanged _ -> ofMailboxes("quota");
             case Change.MetadataChanged it ->
-                    new Summary(
-                            "metadata",
-                            it.mailbox().map(id -> name(before, id)).stream().toList(),
-                            0,
-                            names(it));
-            case Change.AclChanged it ->
-                    new Summary(
-                            "acl",
-                            List.of(name(before, it.mailbox())),
-                            0,
-                            it.entry().name() + " " + it.entry().rights());
+                    new Summary("metadata", it.mailbox().map(name).stream().toList(), 0, "");
+            case Change.AclChanged it -> ofMailboxes("acl", name.apply(it.mailbox()));
         };
     }
 
-    /** The names of the annotations; their values are private. */
-    private static String names(Change.MetadataChanged change) {
-        return change.names().stream()
-                .limit(SHOWN_RANGES)
-                .map(AnnotationName::value)
-                .collect(Collectors.joining(" "));
-    }
-
-    private static Summary ofMailboxes(String kind, String... mailboxes) {
+    private static Summary ofMailboxes(String kind, MailboxName... mailboxes) {
         return new Summary(kind, List.of(mailboxes), 0, "");
     }
 
-    private static Summary ofMessages(String kind, UidSet uids, String... mailboxes) {
+    private static Summary ofMessages(String kind, UidSet uids, MailboxName... mailboxes) {
         return new Summary(kind, List.of(mailboxes), uids.size(), uidList(uids));
     }
 
-    private static String name(AccountState before, MailboxId mailbox) {
-        return before.mailbox(mailbox).map(it -> it.name().value()).orElse("");
-    }
-
-    private static String last(List<NewMailbox> created) {
-        return created.getLast().name().value();
-    }
-
-    private static long count(AccountState before, Change.MailboxDeleted change) {
-        return before.mailbox(change.mailbox())
-                .map(MailboxState::messages)
-                .map(it -> it.count())
-                .orElse(0L);
-    }
-
-    /** The UIDs, at most {@link #SHOWN_RANGES} ranges of them. */
     private static String uidList(UidSet uids) {
         if (uids.rangeCount() <= SHOWN_RANGES) {
             return uids.toString();

@@ -1,130 +1,159 @@
 package io.culver.mailbox.history;
 
-import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.PastSeen;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.limits.MailboxLimit;
-import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.Actor;
+import io.culver.model.AppendResult;
 import io.culver.model.Attempt;
+import io.culver.model.FlagChange;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
 import io.culver.model.OpId;
-import io.culver.model.Quota;
-import io.culver.model.QuotaResource;
+import io.culver.model.SpecialUse;
+import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import java.time.Instant;
-import java.util.Collection;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
-/** Adds messages from the past to mailboxes. Their contents must still be stored. */
+/**
+ * Makes the changes that bring mail back, in batches that fit into one entry each. The contents of
+ * restored messages must still be stored.
+ */
 final class MessageRestorer {
     private final AccountOwner owner;
     private final Instant since;
+    private final RecoveryRun run;
     private final RandomGenerator random;
+    private long done;
+    private long total;
 
     /**
-     * Restores messages of this account.
+     * Changes this account.
      *
      * @param since the messages existed at this time or later
      */
-    MessageRestorer(AccountOwner owner, Instant since, RandomGenerator random) {
-        this.since = since;
+    MessageRestorer(AccountOwner owner, Instant since, RecoveryRun run, RandomGenerator random) {
         this.owner = owner;
+        this.since = since;
+        this.run = run;
         this.random = random;
     }
 
-    /** Refuses with {@code ALREADY_EXISTS} if one of the mailboxes exists. */
-    void requireFree(Collection<MailboxName> names) {
-        AccountState now = owner.current();
-        for (MailboxName it : names) {
-            if (now.mailbox(it).isPresent()) {
-                throw new MailException(
-                        MailError.ALREADY_EXISTS,
-                        "Mailbox " + it + " already exists: choose another folder");
+    AccountOwner owner() {
+        return owner;
+    }
+
+    RecoveryRun run() {
+        return run;
+    }
+
+    /** Sets the number of messages that will be restored or moved. */
+    void expect(long messages) {
+        total = messages;
+    }
+
+    private void advance(long messages) {
+        run.progress().done(done, total);
+        done += messages;
+    }
+
+    /** Creates a mailbox unless it exists. */
+    void create(MailboxName mailbox, Optional<SpecialUse> use) {
+        try {
+            if (owner.current().mailbox(mailbox).isEmpty()) {
+                var _ = execute(new Request.CreateMailbox(mailbox, use));
+            }
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.ALREADY_EXISTS) {
+                throw refusal;
             }
         }
     }
 
     /**
-     * Checks the limits before anything is changed. Can fail with {@code OVER_QUOTA} or {@code
-     * LIMIT}.
-     */
-    void requireRoom(Map<MailboxName, List<NewMessage>> targets) {
-        Quota quota = owner.quota();
-        List<NewMessage> messages = targets.values().stream().flatMap(Collection::stream).toList();
-        long mailboxes = missing(targets.keySet());
-        if (mailboxes > MailboxLimits.MAILBOXES - held(quota, QuotaResource.MAILBOX)) {
-            throw MailboxLimit.MAILBOXES.refusal();
-        }
-        requireRoom(quota, QuotaResource.MAILBOX, mailboxes);
-        requireRoom(quota, QuotaResource.MESSAGE, messages.size());
-        requireRoom(
-                quota,
-                QuotaResource.STORAGE,
-                messages.stream().mapToLong(it -> it.size().octets()).sum());
-    }
-
-    /** The number of mailboxes to create, including missing parents. */
-    private long missing(Collection<MailboxName> names) {
-        AccountState now = owner.current();
-        Set<MailboxName> missing = new HashSet<>();
-        for (MailboxName name : names) {
-            for (var it = Optional.of(name); it.isPresent(); it = it.get().parent()) {
-                if (now.mailbox(it.get()).isEmpty()) {
-                    missing.add(it.get());
-                }
-            }
-        }
-        return missing.size();
-    }
-
-    private static void requireRoom(Quota quota, QuotaResource resource, long more) {
-        long held = held(quota, resource);
-        if (quota.limits().of(resource).filter(it -> more > it - held).isPresent()) {
-            throw MailboxLimit.QUOTA.refusal();
-        }
-    }
-
-    private static long held(Quota quota, QuotaResource resource) {
-        return quota.usage().getOrDefault(resource, 0L);
-    }
-
-    /**
-     * Creates a mailbox with these messages.
+     * Appends messages, except those that somebody else restores meanwhile. Returns their UIDs.
      *
-     * @param seen if each user had a \Seen of their own
+     * @param planned the last change that the choice of the messages took into account
      */
-    void restore(MailboxName mailbox, List<NewMessage> messages, Optional<PastSeen> seen) {
-        create(mailbox);
-        execute(PastSeen.setting(mailbox, false)); // it may be inherited
-        UidSet restored = restore(mailbox, messages);
-        if (seen.isPresent()) {
-            execute(PastSeen.setting(mailbox, true));
-            MailboxId id = owner.current().requireMailbox(mailbox).id();
-            seen.get()
-                    .differences(owner.account(), restored)
-                    .forEach(it ->
-                            mark(it.user(), new Request.RestoreSeen(id, it.uids(), it.isSeen())));
+    UidSet restore(
+            MailboxName mailbox,
+            Stream<NewMessage> messages,
+            ModSeq planned,
+            Request.RestoreMessages.Scope scope) {
+        UidSet.Builder uids = UidSet.builder();
+        messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE))
+                .forEach(batch -> {
+                    advance(batch.size());
+                    append(new Request.RestoreMessages(mailbox, batch, planned, scope))
+                            .forEach(it -> uids.addAll(it.uids()));
+                });
+        return uids.build();
+    }
+
+    /**
+     * As {@link #restore}, for a new mailbox that all runs fill in the same order. It may get one
+     * content several times.
+     */
+    UidSet fill(MailboxName mailbox, Stream<NewMessage> messages, ModSeq planned) {
+        UidSet.Builder uids = UidSet.builder();
+        var known = new AtomicReference<>(planned);
+        messages.gather(Gatherers.windowFixed(RetentionLimits.RESTORED_AT_ONCE))
+                .forEach(batch -> {
+                    advance(batch.size());
+                    var scope = Request.RestoreMessages.Scope.MAILBOX;
+                    for (var it :
+                            append(
+                                    new Request.RestoreMessages(
+                                            mailbox, batch, known.get(), scope))) {
+                        uids.addAll(it.uids());
+                        known.set(it.modSeq());
+                    }
+                });
+        return uids.build();
+    }
+
+    /** Halves the batch if it is too large for one entry, as messages with many flags can be. */
+    private List<AppendResult> append(Request.RestoreMessages request) {
+        owner.requireStillKept(since);
+        List<NewMessage> messages = request.messages();
+        try {
+            return execute(request) instanceof Answer.Appended(var result)
+                    ? List.of(result)
+                    : List.of();
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.LIMIT || messages.size() == 1) {
+                throw refusal;
+            }
+            int half = messages.size() / 2;
+            List<AppendResult> all =
+                    new ArrayList<>(append(request.with(messages.subList(0, half))));
+            all.addAll(append(request.with(messages.subList(half, messages.size()))));
+            return all;
         }
     }
 
-    private void create(MailboxName mailbox) {
-        if (owner.current().mailbox(mailbox).isEmpty()) {
-            execute(new Request.CreateMailbox(mailbox, Optional.empty()));
-        }
+    /** Gives all users their own \Seen of the restored messages again. */
+    void restoreSeen(MailboxName mailbox, PastSeen seen, UidSet restored) {
+        var _ = execute(PastSeen.setting(mailbox, true));
+        MailboxId id = owner.current().requireMailbox(mailbox).id();
+        seen.differences(owner.account(), restored)
+                .forEach(
+                        it -> mark(it.user(), new Request.RestoreSeen(id, it.uids(), it.isSeen())));
     }
 
     /** Halves the request if it is too large for one entry. */
@@ -142,40 +171,57 @@ final class MessageRestorer {
         }
     }
 
-    /**
-     * Adds the messages to a mailbox, which is created if it does not exist, in as few changes as
-     * possible. Returns their UIDs.
-     */
-    UidSet restore(MailboxName mailbox, List<NewMessage> messages) {
-        create(mailbox);
-        UidSet.Builder uids = UidSet.builder();
-        for (int from = 0; from < messages.size(); from += RetentionLimits.RESTORED_AT_ONCE) {
-            int end = Math.min(from + RetentionLimits.RESTORED_AT_ONCE, messages.size());
-            append(mailbox, messages.subList(from, end), uids);
+    void mark(MailboxId mailbox, UidSet uids, FlagChange change) {
+        for (UidSet batch : batches(uids)) {
+            advance(0);
+            var _ = execute(new Request.StoreFlags(mailbox, batch, change));
         }
-        return uids.build();
     }
 
-    /** Halves the batch if it is too large for one entry, as messages with many flags can be. */
-    private void append(MailboxName mailbox, List<NewMessage> messages, UidSet.Builder uids) {
-        owner.requireStillKept(since);
-        try {
-            var request = new Request.AppendMessages(mailbox, messages);
-            uids.addAll(
-                    owner.execute(Attempt.first(newOp()), request, Answer.Appended.class)
+    /** Returns the number of messages that were still in the source. */
+    long move(MailboxId source, UidSet uids, MailboxName target) {
+        long moved = 0;
+        for (UidSet batch : batches(uids)) {
+            advance(batch.size());
+            var request = new Request.MoveMessages(source, batch, target);
+            moved +=
+                    owner.execute(Attempt.first(newOp()), request, Answer.Copied.class)
                             .result()
-                            .uids());
-        } catch (MailException refusal) {
-            if (refusal.error() != MailError.LIMIT || messages.size() == 1) {
-                throw refusal;
-            }
-            append(mailbox, messages.subList(0, messages.size() / 2), uids);
-            append(mailbox, messages.subList(messages.size() / 2, messages.size()), uids);
+                            .sourceUids()
+                            .size();
         }
+        return moved;
     }
 
-    private void execute(Request request) {
-        var _ = owner.execute(newOp(), request);
+    /** Returns the number of expunged messages. */
+    long removeCopies(MailboxId mailbox, UidSet uids) {
+        long removed = 0;
+        for (UidSet batch : batches(uids)) {
+            advance(0);
+            var request = new Request.RemoveCopies(mailbox, batch);
+            removed +=
+                    owner.execute(Attempt.first(newOp()), request, Answer.Expunged.class)
+                            .result()
+                            .expunged()
+                            .size();
+        }
+        return removed;
+    }
+
+    private static List<UidSet> batches(UidSet uids) {
+        List<UidSet> batches = new ArrayList<>();
+        for (Iterator<Uid> all = uids.iterator(); all.hasNext(); ) {
+            UidSet.Builder batch = UidSet.builder();
+            for (int i = 0; i < RetentionLimits.RESTORED_AT_ONCE && all.hasNext(); i++) {
+                batch.add(all.next());
+            }
+            batches.add(batch.build());
+        }
+        return batches;
+    }
+
+    Answer execute(Request request) {
+        return owner.execute(newOp(), request);
     }
 
     private OpId newOp() {

@@ -26,6 +26,10 @@ final class PastScripts {
         Map<ScriptName, String> lost =
                 new TreeMap<>(UserScripts.of(then.annotations().values()).texts());
         lost.entrySet().removeAll(present.texts().entrySet());
+        // An interrupted run has restored these.
+        lost.entrySet()
+                .removeIf(
+                        it -> it.getValue().equals(present.texts().get(below(into, it.getKey()))));
         if (!lost.isEmpty() && present.texts().size() + lost.size() > UserScripts.MAX) {
             throw new MailException(
                     MailError.LIMIT, "The account has no room for all former Sieve scripts");

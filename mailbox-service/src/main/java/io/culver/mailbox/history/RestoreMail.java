@@ -2,39 +2,30 @@ package io.culver.mailbox.history;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.Messages;
-import io.culver.mailbox.domain.NewContents;
-import io.culver.mailbox.domain.NewMessage;
-import io.culver.mailbox.domain.PastSeen;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimit;
-import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.Flag;
-import io.culver.model.FlagChange;
-import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.MessageMeta;
-import io.culver.model.RawText;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
  * Restores mail from the past. Restored messages have new UIDs, but keep their content and email
- * id. Existing messages are not changed.
+ * id. A run that is repeated, or meets another one, restores nothing twice.
+ *
+ * <p>All methods can fail with {@code CANNOT} if the past is not kept that long, and with {@code
+ * OVER_QUOTA} or {@code LIMIT} before they change anything.
  */
 public final class RestoreMail {
     private final AccountOwners owners;
@@ -63,19 +54,57 @@ public final class RestoreMail {
             Optional<EmailId> email,
             Optional<String> messageId) {}
 
+    /** As {@link #restore(AccountId, Instant, Optional, MailboxName, RecoveryRun)}. */
+    public List<Restored> restore(
+            AccountId account, Instant time, Optional<MailboxName> mailbox, MailboxName into) {
+        return restore(account, time, mailbox, into, RecoveryRun.QUIET).mailboxes().stream()
+                .map(it -> new Restored(it.name(), it.restored()))
+                .toList();
+    }
+
     /**
      * Restores the contents of one or all mailboxes at a past time into new mailboxes of the same
-     * names below {@code into}, one mailbox after the other. Where each user had a \Seen of their
-     * own, all get theirs. Fails with {@code CANNOT} if the past is not kept that long; {@code
-     * NO_SUCH_MAILBOX} if there was no such mailbox; {@code ALREADY_EXISTS} if one of the new
-     * mailboxes exists; {@code OVER_QUOTA}; {@code LIMIT}.
+     * names below {@code into}. Where each user had a \Seen of their own, all get theirs. Fails
+     * with {@code NO_SUCH_MAILBOX} if there was no such mailbox, or as {@link MailboxCopies}.
      *
      * <p>With all mailboxes, Sieve scripts come back, too. See {@link PastScripts}
      */
-    public List<Restored> restore(
-            AccountId account, Instant time, Optional<MailboxName> mailbox, MailboxName into) {
+    public Recovered restore(
+            AccountId account,
+            Instant time,
+            Optional<MailboxName> mailbox,
+            MailboxName into,
+            RecoveryRun run) {
         AccountOwner owner = owners.owner(account);
         AccountState then = owner.at(time);
+        var copies =
+                new MailboxCopies(
+                        sources(then, mailbox),
+                        into,
+                        new MessageRestorer(owner, time, run, random));
+        Recovered planned = copies.check();
+        List<Request> scripts =
+                mailbox.isEmpty() ? PastScripts.requests(then, owner.current(), into) : List.of();
+        if (run.isPreview()) {
+            return planned;
+        }
+        owner.executeAll(scripts);
+        return notified(owner, copies.restore(), run);
+    }
+
+    /**
+     * Gives one or all mailboxes the messages again that they had at a past time. Fails with {@code
+     * NO_SUCH_MAILBOX} if there was no such mailbox. See {@link Homecoming#of}
+     */
+    public Recovered restoreInPlace(
+            AccountId account, Instant time, Optional<MailboxName> mailbox, RecoveryRun run) {
+        AccountOwner owner = owners.owner(account);
+        AccountState then = owner.at(time);
+        return carryOut(
+                account, Homecoming.of(then, sources(then, mailbox), owner.current()), time, run);
+    }
+
+    static List<MailboxState> sources(AccountState then, Optional<MailboxName> mailbox) {
         List<MailboxState> sources =
                 then.mailboxes().stream()
                         .filter(it -> mailbox.isEmpty() || mailbox.get().equals(it.name()))
@@ -85,100 +114,74 @@ public final class RestoreMail {
             throw new MailException(
                     MailError.NO_SUCH_MAILBOX, "There was no such mailbox at that time");
         }
-        Map<MailboxName, List<NewMessage>> targets = new LinkedHashMap<>();
-        for (MailboxState it : sources) {
-            Messages messages = PastSeen.of(it).map(PastSeen::usual).orElse(it.messages());
-            targets.put(below(into, it.name()), NewMessage.all(messages));
-        }
-        MessageRestorer restorer = new MessageRestorer(owner, time, random);
-        restorer.requireFree(targets.keySet());
-        restorer.requireRoom(targets);
-        if (mailbox.isEmpty()) {
-            owner.executeAll(PastScripts.requests(then, owner.current(), into));
-        }
-        List<Restored> restored = new ArrayList<>();
-        for (MailboxState it : sources) {
-            MailboxName name = below(into, it.name());
-            List<NewMessage> messages = targets.getOrDefault(name, List.of());
-            restorer.restore(name, messages, PastSeen.of(it));
-            restored.add(new Restored(name, messages.size()));
-        }
-        long messages = restored.stream().mapToLong(Restored::messages).sum();
-        notifier.restored(account, messages, owner.cached().seq());
-        return restored;
+        return sources;
     }
 
-    private static MailboxName below(MailboxName into, MailboxName name) {
-        try {
-            return new MailboxName(into.value() + MailboxName.SEPARATOR + name.value());
-        } catch (IllegalArgumentException _) {
-            throw MailboxLimit.MAILBOX_NAME.refusal();
-        }
+    /** As {@link #undelete(AccountId, DeletedMessageFilter, MailboxName, RecoveryRun)}. */
+    public Restored undelete(AccountId account, DeletedMessageFilter filter, MailboxName into) {
+        return new Restored(into, undelete(account, filter, into, RecoveryRun.QUIET).messages());
     }
 
     /**
      * Restores deleted messages that no mailbox has any more into one mailbox, which is created if
-     * necessary. They keep their flags except \Deleted, which would expunge them again. Repeating
-     * the call restores nothing twice. Can fail with {@code CANNOT}; {@code OVER_QUOTA}; {@code
-     * LIMIT}, also for too many messages.
+     * necessary. They keep their flags except \Deleted.
      */
-    public Restored undelete(AccountId account, DeletedMessageFilter filter, MailboxName into) {
+    public Recovered undelete(
+            AccountId account, DeletedMessageFilter filter, MailboxName into, RecoveryRun run) {
         AccountOwner owner = owners.owner(account);
         Instant since = filter.since().orElseGet(owner::keptSince);
         ExpungedMessages expunged = new ExpungedMessages(filter, since);
         AccountState now = owner.replay(filter.since(), expunged);
-        var present = NewContents.of(now);
-        List<NewMessage> deleted =
-                expunged.messages().stream()
-                        .filter(it -> !present.contains(it.email().value()))
-                        .toList();
-        List<NewMessage> selected =
-                filter.messageId().map(id -> named(account, id, deleted)).orElse(deleted);
-        List<NewMessage> messages = selected.stream().map(RestoreMail::undeleted).toList();
-        if (!messages.isEmpty()) {
-            MessageRestorer restorer = new MessageRestorer(owner, since, random);
-            restorer.requireRoom(Map.of(into, messages));
-            restorer.restore(into, messages);
-            notifier.restored(account, messages.size(), owner.cached().seq());
-        }
-        return new Restored(into, messages.size());
+        EmailSet deleted = new EmailSet();
+        expunged.messages().forEach(it -> deleted.add(it.email()));
+        EmailSet selected = named(account, filter.messageId(), deleted.minus(EmailSet.of(now)));
+        RecoveryPlan plan = new RecoveryPlan(now);
+        plan.restore(
+                into,
+                () -> expunged.messages().stream().filter(it -> selected.contains(it.email())));
+        var restorer = new MessageRestorer(owner, since, run, random);
+        return notified(
+                owner,
+                new Recovery(plan, restorer, Request.RestoreMessages.Scope.ACCOUNT).carryOut(),
+                run);
     }
 
-    private static NewMessage undeleted(NewMessage message) {
-        var without = new FlagChange.Remove(Flags.of(Flag.DELETED));
-        return message.withFlags(without.applyTo(message.flags()));
-    }
-
-    /** The messages with this Message-ID, with or without angle brackets. */
-    private List<NewMessage> named(AccountId account, String messageId, List<NewMessage> messages) {
-        Predicate<MessageMeta> hasIt =
-                it ->
-                        it.envelope()
-                                .messageId()
-                                .map(RawText::toString)
-                                .map(RestoreMail::bare)
-                                .equals(Optional.of(bare(messageId)));
-        List<NewMessage> named = new ArrayList<>();
-        for (int from = 0; from < messages.size(); ) {
-            List<NewMessage> batch =
-                    messages.subList(
-                            from, Math.min(from + MailboxLimits.METAS_PER_READ, messages.size()));
-            var page = metas.get(account, batch.stream().map(NewMessage::email).toList());
-            for (NewMessage it : batch.subList(0, page.covered())) {
-                var meta = page.found().get(it.email());
-                if (meta != null && hasIt.test(meta.decode())) {
-                    named.add(it);
-                }
-            }
-            from += page.covered();
+    /** Those of the contents that have this Message-ID; all without one. */
+    EmailSet named(AccountId account, Optional<String> messageId, EmailSet emails) {
+        if (messageId.isEmpty()) {
+            return emails;
         }
+        if (emails.size() > RetentionLimits.UNDELETED_MESSAGES) {
+            throw MailboxLimit.UNDELETED_MESSAGES.refusal();
+        }
+        EmailSet named = new EmailSet();
+        new Envelopes(metas, account)
+                .withMessageId(messageId.get(), emails.highest(RetentionLimits.UNDELETED_MESSAGES))
+                .forEach(named::add);
         return named;
     }
 
-    private static String bare(String messageId) {
-        String text = messageId.strip();
-        return text.startsWith("<") && text.endsWith(">")
-                ? text.substring(1, text.length() - 1)
-                : text;
+    /**
+     * Makes the changes of a plan.
+     *
+     * @param since its deleted messages existed at this time or later
+     */
+    public Recovered carryOut(
+            AccountId account, RecoveryPlan plan, Instant since, RecoveryRun run) {
+        AccountOwner owner = owners.owner(account);
+        var restorer = new MessageRestorer(owner, since, run, random);
+        return notified(
+                owner,
+                new Recovery(plan, restorer, Request.RestoreMessages.Scope.MAILBOX).carryOut(),
+                run);
+    }
+
+    private Recovered notified(AccountOwner owner, Recovered recovered, RecoveryRun run) {
+        if (!run.isPreview()) {
+            long restored =
+                    recovered.mailboxes().stream().mapToLong(Recovered.Mailbox::restored).sum();
+            notifier.restored(owner.account(), restored, owner.cached().seq());
+        }
+        return recovered;
     }
 }

@@ -46,6 +46,10 @@ public enum MailboxLimit {
             MailError.LIMIT,
             "Too many deleted messages; name a mailbox or a later time, or restore the account"),
 
+    UNDONE_MESSAGES(
+            MailError.LIMIT,
+            "The program changed too many messages to undo at once; name a shorter time, or use account bring-back"),
+    REPLAYS(MailError.UNAVAILABLE, "Too many others are reading the past; try again soon"),
     TEXT_CRITERIA(MailError.LIMIT, "Too many text criteria in one search"),
     SEARCH_TIME(MailError.LIMIT, "Search takes too long"),
     SCANNED_MESSAGES(MailError.UNAVAILABLE, "Too many messages to search without an index"),

@@ -327,6 +327,11 @@ public final class AccountOwners implements AutoCloseable {
                         follows ? Head.Status.FOLLOWING : Head.Status.OPEN);
     }
 
+    /** Fails unless the account accepts changes. See {@link Head#requireOpen} */
+    public void requireOpen(AccountId account) {
+        head(account).requireOpen();
+    }
+
     /** Whether the account follows another server. */
     public boolean isFollowing(AccountId account) {
         return environment.log().head(account).filter(Head::isFollowing).isPresent();

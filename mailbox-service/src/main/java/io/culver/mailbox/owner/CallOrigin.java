@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.model.Origin;
 import io.grpc.Context;
+import java.util.function.Supplier;
 
 /**
  * The session for which the current thread works. Every change that is requested during a call
@@ -15,6 +16,17 @@ public final class CallOrigin {
     /** The current context, with this origin. */
     public static Context of(Origin origin) {
         return Context.current().withValue(KEY, origin);
+    }
+
+    /** Does the work on this thread, with this origin. */
+    public static <T> T during(Origin origin, Supplier<T> work) {
+        Context context = of(origin);
+        Context before = context.attach();
+        try {
+            return work.get();
+        } finally {
+            context.detach(before);
+        }
     }
 
     static Origin current() {

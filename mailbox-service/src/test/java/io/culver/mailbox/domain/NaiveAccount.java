@@ -97,7 +97,8 @@ final class NaiveAccount {
             case Request.StoreFlags it -> store(it, seq);
             case Request.RestoreSeen _ -> false; // only with other users
             case Request.Expunge it -> expunge(it.mailbox(), it.uids(), false, seq);
-            case Request.ExpireMessages _ -> false; // no client requests it
+            case Request.ExpireMessages _, Request.RestoreMessages _, Request.RemoveCopies _ ->
+                    false; // no client requests it
             case Request.CopyMessages it ->
                     transfer(it.mailbox(), it.uids(), it.target(), seq, false);
             case Request.MoveMessages it ->

@@ -1,8 +1,11 @@
 package io.culver.operations.api;
 
 import io.culver.accounts.directory.Accounts;
+import io.culver.mailbox.owner.CallOrigin;
+import io.culver.model.Origin;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** What an operation works on: its caller, and the objects of a mailbox node by their types. */
@@ -47,6 +50,12 @@ public final class Services {
                 .map(type::cast)
                 .findFirst()
                 .or(() -> parts.find(type));
+    }
+
+    /** Does work whose changes show the caller in the history of their accounts. */
+    public <T> T onBehalf(Supplier<T> work) {
+        boolean isUser = caller.name().isPresent() && !caller.isAdministrator();
+        return CallOrigin.during(new Origin.Operator(caller.name(), isUser), work);
     }
 
     public Accounts accounts() {

@@ -141,13 +141,15 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                                                 .build()
                                         : response(
                                                 operation,
-                                                operation.run(
-                                                        on,
-                                                        it ->
-                                                                out.accept(
-                                                                        progress(
-                                                                                call, operation, it,
-                                                                                on))),
+                                                on.onBehalf(() ->
+                                                        operation.run(
+                                                                on,
+                                                                it ->
+                                                                        out.accept(
+                                                                                progress(
+                                                                                        call,
+                                                                                        operation,
+                                                                                        it, on)))),
                                                 on);
                             });
                     call.end("");

@@ -6,23 +6,26 @@ import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
-import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Fails as {@link RestoreMail#restore} does, or with {@code NO_SUCH_ACCOUNT}. */
+/** Fails as {@link RestoreMail} does, or with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "account restore",
         right = Right.MAIL,
-        text =
-                "Restores mailboxes as they were at a time, into new mailboxes below a folder."
-                        + " Existing mail is not changed.",
-        takesLong = true)
+        users = true,
+        task = true,
+        text = {
+            "Restores mailboxes as they were at a time, into new mailboxes below a folder."
+                    + " Existing mail is not changed.",
+            "Without --into, each mailbox gets back the messages that it has lost since, also out"
+                    + " of Trash. Those that were moved to another mailbox stay there.",
+            "An interrupted command can be run again."
+        })
 public record RestoreMailboxes(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(option = "--at", label = "TIME", text = "The time whose state is restored.")
@@ -36,34 +39,38 @@ public record RestoreMailboxes(
                         option = "--into",
                         label = "FOLDER",
                         text = "The mailbox below which the new ones are made.")
-                MailboxName into)
-        implements Operation<RestoreMailboxes.Restored> {
-    /** The new mailboxes. */
-    public record Restored(List<NewMailbox> mailboxes) {}
-
-    /** A new mailbox, with its number of messages. */
-    public record NewMailbox(MailboxName name, long messages) {}
-
+                Optional<MailboxName> into,
+        @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
+                boolean preview)
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
-        return Audit.of("restore-mailboxes").withAccount(account);
+        return Audit.of(preview ? "preview-restore" : "restore-mailboxes").withAccount(account);
     }
 
     @Override
-    public Restored run(Services on) {
-        return new Restored(
-                on
-                        .get(RestoreMail.class)
-                        .restore(on.accounts().find(account), at, mailbox, into)
-                        .stream()
-                        .map(it -> new NewMailbox(it.mailbox(), it.messages()))
-                        .toList());
+    public Recovery run(Services on, Consumer<Recovery> progress) {
+        RestoreMail restore = on.get(RestoreMail.class);
+        return Recovery.of(
+                this,
+                on,
+                progress,
+                (id, run) -> {
+                    if (into.isEmpty()) {
+                        return restore.restoreInPlace(id, at, mailbox, run);
+                    }
+                    SharedTargets.requirePrivate(into.get(), id, on);
+                    return restore.restore(id, at, mailbox, into.get(), run);
+                });
     }
 
     @Override
-    public void print(Restored restored, Output out) {
-        restored.mailboxes().stream()
-                .sorted(Comparator.comparing(NewMailbox::name))
-                .forEach(it -> out.line("%s: %d messages", it.name(), it.messages()));
+    public void print(Recovery result, Output out) {
+        if (into.isEmpty()) {
+            result.print(out);
+        } else {
+            result.mailboxes().forEach(it -> out.line("%s: %d messages", it.name(), it.messages()));
+            result.printPreview(out);
+        }
     }
 }

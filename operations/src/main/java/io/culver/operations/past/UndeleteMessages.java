@@ -1,5 +1,6 @@
 package io.culver.operations.past;
 
+import io.culver.mailbox.history.MissingMail;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
@@ -7,22 +8,24 @@ import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
-import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** Fails as {@link RestoreMail#undelete} does, or with {@code NO_SUCH_ACCOUNT}. */
+/** Fails as {@link RestoreMail} does, or with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "message undelete",
         right = Right.MAIL,
+        users = true,
+        task = true,
         text = {
             "Puts deleted messages into a mailbox: those that match all options given.",
-            "Messages that another mailbox still has are skipped."
-        },
-        takesLong = true)
+            "Messages that another mailbox still has are skipped.",
+            "Without --into, each returns to the mailbox from which account missing lists it."
+        })
 public record UndeleteMessages(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(
@@ -43,29 +46,40 @@ public record UndeleteMessages(
                         option = "--into",
                         label = "MAILBOX",
                         text = "The mailbox for the messages; created if needed.")
-                MailboxName into)
-        implements Operation<UndeleteMessages.Undeleted> {
-    /** The number of restored messages. */
-    public record Undeleted(long messages) {}
-
+                Optional<MailboxName> into,
+        @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
+                boolean preview)
+        implements Recovery.Recovers {
     @Override
     public Audit audit() {
-        return Audit.of("undelete-messages").withAccount(account);
+        return Audit.of(preview ? "preview-undelete" : "undelete-messages").withAccount(account);
     }
 
     @Override
-    public Undeleted run(Services on) {
+    public Recovery run(Services on, Consumer<Recovery> progress) {
         var which =
                 new RestoreMail.DeletedMessageFilter(
                         mailbox, since, emailId, messageId.filter(id -> !id.isEmpty()));
-        return new Undeleted(
-                on.get(RestoreMail.class)
-                        .undelete(on.accounts().find(account), which, into)
-                        .messages());
+        return Recovery.of(
+                this,
+                on,
+                progress,
+                (id, run) -> {
+                    if (into.isEmpty()) {
+                        return on.get(MissingMail.class).undelete(id, which, run);
+                    }
+                    SharedTargets.requirePrivate(into.get(), id, on);
+                    return on.get(RestoreMail.class).undelete(id, which, into.get(), run);
+                });
     }
 
     @Override
-    public void print(Undeleted undeleted, Output out) {
-        out.line("%d messages restored to %s", undeleted.messages(), into);
+    public void print(Recovery result, Output out) {
+        if (into.isEmpty()) {
+            result.print(out);
+        } else {
+            out.line("%d messages restored to %s", result.messages(), into.get());
+            result.printPreview(out);
+        }
     }
 }

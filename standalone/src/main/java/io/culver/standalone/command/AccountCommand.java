@@ -4,13 +4,11 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ListedAccount;
-import io.culver.standalone.administration.PastMailClient;
 import io.culver.transfer.migration.Migrations;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -185,41 +183,6 @@ public final class AccountCommand {
             return done("left to you: backups, log files, and copies that were exported");
         }
         return done("account " + account + " deleted");
-    }
-
-    // Picocli passes null for an option that is not given.
-    @Command(
-            name = "history",
-            description =
-                    "Shows the changes of an account, oldest first: time, mod-sequence, kind, mailbox,"
-                            + " number of messages, and details such as UIDs.",
-            footer = TimeArguments.HELP)
-    int history(
-            @Mixin AccountArgument account,
-            @Mixin MailboxOption mailbox,
-            @Mixin SinceOption since,
-            @Option(
-                            names = "--until",
-                            paramLabel = "TIME",
-                            description = "Only changes up to this time.")
-                    @Nullable String until,
-            @Option(
-                            names = "--sessions",
-                            description =
-                                    "Adds the session that made each change: of a login, its id, credential, address and program.")
-                    boolean hasSessions) {
-        try (AdministrationClient client = service.connect()) {
-            new PastMailClient(client)
-                    .history(
-                            account.login(),
-                            mailbox.name(),
-                            since.time(),
-                            TimeArguments.parse(until),
-                            hasSessions,
-                            out()::println);
-        }
-        out().flush();
-        return 0;
     }
 
     private int done(String text) {

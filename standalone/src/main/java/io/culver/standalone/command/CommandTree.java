@@ -23,7 +23,6 @@ public final class CommandTree {
                     ServeCommand.class,
                     AccountCommand.class,
                     MailboxCommand.class,
-                    MessageCommand.class,
                     SearchCommand.class,
                     SessionCommand.class,
                     DialogueCommand.class,

@@ -1,18 +1,20 @@
 package io.culver.standalone.command;
 
+import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Parses times on the command line: ISO 8601 with a time zone, or a date. */
+/** Parses times on the command line: ISO 8601 with a time zone, a date, or a time of today. */
 final class TimeArguments {
     static final String HELP =
             "TIME is a time such as 2026-11-23T14:30:00+01:00, or a date, which means its"
-                    + " first moment in this machine's time zone.";
+                    + " first moment in this machine's time zone, or a time of today, such as 14:30.";
 
     private TimeArguments() {}
 
@@ -27,6 +29,13 @@ final class TimeArguments {
      */
     static Instant parse(String text, ZoneId here) {
         try {
+            if (text.matches("[0-9]{1,2}:[0-9:]+")) {
+                LocalTime time = LocalTime.parse(text.charAt(1) == ':' ? "0" + text : text);
+                return LocalDate.ofInstant(Clock.systemUTC().instant(), here)
+                        .atTime(time)
+                        .atZone(here)
+                        .toInstant();
+            }
             return text.contains("T")
                     ? OffsetDateTime.parse(text).toInstant()
                     : LocalDate.parse(text).atStartOfDay(here).toInstant();

@@ -105,7 +105,11 @@ final class PastMail {
             var offers = Optional.of(new MailboxName("Offers"));
             var restore =
                     new RestoreMailboxes(
-                            new LoginName(ALICE), before, offers, new MailboxName("Restored"));
+                            new LoginName(ALICE),
+                            before,
+                            offers,
+                            Optional.of(new MailboxName("Restored")),
+                            false);
             var _ = new OperationsClient(administration.channel()).run(restore);
         }
     }

@@ -1,8 +1,7 @@
 package io.culver.standalone.past;
 
-import io.culver.model.LoginName;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.PastMailClient;
+import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import java.net.InetSocketAddress;
@@ -11,7 +10,6 @@ import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -56,16 +54,9 @@ final class ShownMail {
         List<String> lines = new ArrayList<>();
         for (String login : PastMail.LOGINS) {
             lines.addAll(of(server, login));
-            new PastMailClient(administration)
-                    .history(
-                            new LoginName(login),
-                            Optional.empty(),
-                            Optional.empty(),
-                            Optional.empty(),
-                            false,
-                            line ->
-                                    lines.add(
-                                            line.substring(0, Math.min(line.length(), LINE_MAX))));
+            HistoryCall.lines(administration, login, false)
+                    .forEach(line ->
+                            lines.add(line.substring(0, Math.min(line.length(), LINE_MAX))));
         }
         return lines;
     }

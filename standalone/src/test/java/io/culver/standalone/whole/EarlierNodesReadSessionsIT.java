@@ -8,7 +8,7 @@ import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.PastMailClient;
+import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,16 +92,7 @@ class EarlierNodesReadSessionsIT {
     }
 
     private static List<String> history(AdministrationClient administration) {
-        List<String> lines = new ArrayList<>();
-        new PastMailClient(administration)
-                .history(
-                        ALICE,
-                        Optional.empty(),
-                        Optional.empty(),
-                        Optional.empty(),
-                        true,
-                        lines::add);
-        return lines;
+        return HistoryCall.lines(administration, ALICE.value(), true);
     }
 
     private static List<String> differences(AdministrationClient administration) {

@@ -1,0 +1,84 @@
+package io.culver.operations.past;
+
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.history.AccountPast;
+import io.culver.mailbox.history.MissingMail;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Paged;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails with {@code NO_SUCH_MAILBOX}, or with {@code CANNOT} if the past is not kept that long. */
+@Description(
+        name = "message list",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        takesLong = true,
+        text = {
+            "Lists the messages of a loss, or of a mailbox now or at a time: EMAILID, arrival, size,"
+                    + " flags, sender and subject.",
+            "Administrators see senders and subjects only with the user's consent."
+        })
+public record ListMessages(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(option = "--loss", label = "ID", text = "A loss of account missing.")
+                Optional<String> loss,
+        @Argument(
+                        option = "--mailbox",
+                        label = "MAILBOX",
+                        text = "A mailbox, by the name that it had at that time.")
+                Optional<MailboxName> mailbox,
+        @Argument(option = "--at", label = "TIME", text = "The time at which the mailbox is shown.")
+                Optional<Instant> at,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<ListMessages.Listed>, Paged {
+    public ListMessages {
+        if (loss.isPresent() == mailbox.isPresent() || (loss.isPresent() && at.isPresent())) {
+            throw new IllegalArgumentException(
+                    "give either a loss, or a mailbox with or without a time");
+        }
+    }
+
+    /** A page of messages: those of a mailbox newest first, those of a loss as they vanished. */
+    public record Listed(List<ListedMessage> messages, Optional<String> next) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-messages").withAccount(account);
+    }
+
+    @Override
+    public Listed run(Services on) {
+        loss.ifPresent(it -> ListMissing.requireId("loss", it));
+        return Replays.of(
+                account,
+                on,
+                id -> {
+                    List<NewMessage> page =
+                            Cursors.page(
+                                    this,
+                                    loss.isPresent()
+                                            ? on.get(MissingMail.class).messages(id, loss.get())
+                                            : on.get(AccountPast.class)
+                                                    .messages(id, mailbox.orElseThrow(), at));
+                    return new Listed(
+                            ListedMessage.of(page, id, this, on), Cursors.after(this, page));
+                });
+    }
+
+    @Override
+    public void print(Listed listed, Output out) {
+        listed.messages().forEach(it -> out.line("%s", it.text()));
+    }
+}
