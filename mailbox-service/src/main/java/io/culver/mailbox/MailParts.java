@@ -94,7 +94,13 @@ final class MailParts {
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
         settings =
-                new MailSettings(accounts, accountService.domains(), owners, uidls, node.random());
+                new MailSettings(
+                        accounts,
+                        accountService.domains(),
+                        owners,
+                        uidls,
+                        new AclIdentifiers(accountStore, threads),
+                        node.random());
         restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
         followed =
                 new FollowedAccounts(

@@ -183,14 +183,17 @@ class OperationsTest {
         operations.run(new AddToGroup(group, second));
         awaitAudit("add-to-group", second, "group.name=\"" + group);
         assertTrue(
-                operations.run(new ListGroups(Optional.empty())).names().contains(group.value()));
+                operations
+                        .run(new ListGroups(Optional.empty(), Optional.empty(), Optional.empty()))
+                        .groups()
+                        .contains(group));
         log.await("event.action=\"list-groups\"");
-        var users = new ListGroups(Optional.of(group));
-        assertEquals(List.of(second.value()), operations.run(users).names());
+        var users = new ListGroups(Optional.of(group), Optional.empty(), Optional.empty());
+        assertEquals(List.of(second), operations.run(users).users());
         log.await("event.action=\"list-group\"", "group.name=\"" + group);
         operations.run(new RemoveFromGroup(group, second));
         awaitAudit("remove-from-group", second, "group.name=\"" + group);
-        assertEquals(List.of(), operations.run(users).names());
+        assertEquals(List.of(), operations.run(users).users());
 
         client.deleteAccount(second);
         var refusal =

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Deletes accounts, and restores them within their retention. */
@@ -91,7 +92,16 @@ public final class AccountDeletion {
      * if another account has the name.
      */
     public void undelete(LoginName login) {
-        DirectoryEntry entry = lastDeleted(login).orElseThrow(AccountNames::unknown);
+        undelete(login, UnaryOperator.identity());
+    }
+
+    /**
+     * As {@link #undelete(LoginName)}.
+     *
+     * @param allowed returns the entry with the aliases that may be restored, or refuses
+     */
+    public void undelete(LoginName login, UnaryOperator<DirectoryEntry> allowed) {
+        DirectoryEntry entry = allowed.apply(lastDeleted(login).orElseThrow(AccountNames::unknown));
         boolean isBack =
                 directory.add(entry)
                         || directory.add(entry.with(entry.login(), freeAliases(entry)))

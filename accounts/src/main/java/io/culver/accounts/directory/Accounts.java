@@ -106,16 +106,23 @@ public final class Accounts {
      * INVALID} for a password that is empty or too long, or a name that {@link NewNames} refuses.
      */
     public AccountId add(LoginName login, Secret password) {
-        if (directory.find(login).isPresent()) {
+        return addNew(new NewAccount(login, Set.of(), new Credential.Password(password), Map.of()));
+    }
+
+    /** As {@link #add(LoginName, Secret)}, also with a hash, aliases and limits. */
+    public AccountId addNew(NewAccount account) {
+        if (directory.find(account.login()).isPresent()) {
             throw AccountNames.taken();
         }
-        NewNames.checkLogin(login);
-        var entry = new DirectoryEntry(login, new AccountId(newId()), passwords.hash(password));
-        if (!create(entry, Map.of())) {
+        Credential credential = HashSchemes.unwrap(account.credential());
+        DirectoryEntry entry = newEntry(account, credential, Urgency.SINGLE);
+        if (!create(entry, account.quota())) {
             throw AccountNames.taken();
         }
-        passwords.remember(entry, password);
-        announce(entry, new Credential.Password(password));
+        if (credential instanceof Credential.Password(var password)) {
+            passwords.remember(entry, password);
+        }
+        announce(entry, credential);
         return entry.account();
     }
 
@@ -130,21 +137,37 @@ public final class Accounts {
         Credential credential = HashSchemes.unwrap(account.credential());
         Optional<DirectoryEntry> known = directory.find(account.login());
         if (known.isEmpty()) {
-            DirectoryEntry entry = newEntry(account, credential);
+            DirectoryEntry entry = newEntry(account, credential, Urgency.BULK);
             if (create(entry, account.quota())) {
                 announce(entry, credential);
                 return true;
             }
             known = directory.find(account.login());
         }
-        DirectoryEntry existing = known.orElseThrow(AccountNames::taken);
+        requireSame(known.orElseThrow(AccountNames::taken), credential);
+        return false;
+    }
+
+    /** Returns and fails as {@link #add(NewAccount)} would, and changes nothing. */
+    public boolean wouldAdd(NewAccount account) {
+        Credential credential = HashSchemes.unwrap(account.credential());
+        Optional<DirectoryEntry> known = directory.find(account.login());
+        if (known.isPresent()) {
+            requireSame(known.get(), credential);
+            return false;
+        }
+        checkNames(account);
+        Passwords.check(credential);
+        return true;
+    }
+
+    private void requireSame(DirectoryEntry existing, Credential credential) {
         if (!passwords.isSame(existing.hash(), credential)) {
             throw new MailException(
                     MailError.ALREADY_EXISTS,
                     "The login name is taken, with %s password; account password --from sets it"
                             .formatted(existing.hasPassword() ? "another" : "no"));
         }
-        return false;
     }
 
     /** Returns the entry of this login name; creates an account without a password if it is new. */
@@ -160,7 +183,7 @@ public final class Accounts {
                 : directory.find(login).orElseThrow(AccountLimit.LOST_RACES::refusal);
     }
 
-    private DirectoryEntry newEntry(NewAccount account, Credential credential) {
+    private void checkNames(NewAccount account) {
         NewNames.checkLogin(account.login());
         account.aliases().forEach(NewNames::checkVisible);
         AccountNames.checkAliases(account.aliases());
@@ -170,7 +193,11 @@ public final class Accounts {
                         MailError.ALREADY_EXISTS, "Another account has the name " + alias);
             }
         }
-        PasswordHash hash = passwords.hash(credential, Urgency.BULK);
+    }
+
+    private DirectoryEntry newEntry(NewAccount account, Credential credential, Urgency urgency) {
+        checkNames(account);
+        PasswordHash hash = passwords.hash(credential, urgency);
         Set<LoginName> aliases = new HashSet<>(account.aliases());
         aliases.remove(account.login());
         return new DirectoryEntry(account.login(), new AccountId(newId()), hash, aliases, false);

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -194,16 +195,25 @@ public final class Groups {
 
     /** The groups that have users, sorted, each in one spelling. */
     public List<GroupName> list() {
+        return list(_ -> true, LISTED);
+    }
+
+    /** The first of {@link #list()} that are wanted. Costs a read for each wanted one. */
+    public List<GroupName> list(Predicate<GroupName> isWanted, int limit) {
         List<GroupName> all =
-                records.owners(List.of(ALL), LISTED).stream()
-                        .flatMap(it -> group(it).stream())
-                        .toList();
-        Set<LoginName> listed = new HashSet<>();
-        return sorted(
-                all.stream()
-                        .filter(this::hasUsers)
-                        .filter(it -> listed.add(it.identifier().unicode())),
-                GroupName::value);
+                sorted(
+                        records.owners(List.of(ALL), LISTED).stream()
+                                .flatMap(it -> group(it).stream()),
+                        GroupName::value);
+        return all.stream().filter(isWanted).filter(this::isListed).limit(limit).toList();
+    }
+
+    /** Of the spellings that have users, the first in the alphabet is listed. */
+    private boolean isListed(GroupName group) {
+        return hasUsers(group)
+                && group.spellings().stream()
+                        .filter(it -> it.value().compareTo(group.value()) < 0)
+                        .noneMatch(this::hasUsers);
     }
 
     /** The login names of the users in a group, sorted. */

@@ -97,11 +97,23 @@ public final class Passwords implements AutoCloseable {
         };
     }
 
-    private PasswordHash hash(Secret password, Urgency urgency) {
+    /** Fails as {@link #hash(Credential, Urgency)} would, without its cost. */
+    public static void check(Credential credential) {
+        switch (credential) {
+            case Credential.Password(var secret) -> requireAcceptable(secret);
+            case Credential.Hash(var written) -> HashSchemes.accept(written);
+        }
+    }
+
+    private static void requireAcceptable(Secret password) {
         if (!isAcceptable(password)) {
             throw new MailException(
                     MailError.INVALID, "A password must have 1 to 1,024 octets in UTF-8");
         }
+    }
+
+    private PasswordHash hash(Secret password, Urgency urgency) {
+        requireAcceptable(password);
         return newPasswords.run(
                 urgency.position, () -> timed(() -> argon2.hash(OpaqueString.of(password))));
     }

@@ -332,6 +332,11 @@ public final class AccountOwners implements AutoCloseable {
         head(account).requireOpen();
     }
 
+    /** Whether the account accepts changes, or why not. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public Head.Status status(AccountId account) {
+        return head(account).status();
+    }
+
     /** Whether the account follows another server. */
     public boolean isFollowing(AccountId account) {
         return environment.log().head(account).filter(Head::isFollowing).isPresent();

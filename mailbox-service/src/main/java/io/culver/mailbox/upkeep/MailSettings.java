@@ -6,15 +6,19 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
+import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
+import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -26,10 +30,13 @@ public final class MailSettings {
     /** So that no time overflows. */
     private static final Duration RETENTION_MAX = Duration.ofDays(36_500);
 
+    private static final Octets YES = Octets.wrap("yes".getBytes(StandardCharsets.US_ASCII));
+
     private final Accounts accounts;
     private final HostedDomains domains;
     private final AccountOwners owners;
     private final AccountUidls uidls;
+    private final AclIdentifiers identifiers;
     private final RandomGenerator random;
 
     public MailSettings(
@@ -37,11 +44,13 @@ public final class MailSettings {
             HostedDomains domains,
             AccountOwners owners,
             AccountUidls uidls,
+            AclIdentifiers identifiers,
             RandomGenerator random) {
         this.accounts = accounts;
         this.domains = domains;
         this.owners = owners;
         this.uidls = uidls;
+        this.identifiers = identifiers;
         this.random = random;
     }
 
@@ -102,6 +111,17 @@ public final class MailSettings {
         var _ =
                 owners.owner(accounts.find(login))
                         .execute(newOp(), new Request.SetMetadata(Optional.empty(), changes));
+    }
+
+    /** Sets whether an account belongs to no user. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public void setShared(LoginName login, boolean isShared) {
+        AccountId account = accounts.find(login);
+        Optional<Octets> value = isShared ? Optional.of(YES) : Optional.empty();
+        var change =
+                new Request.SetMetadata(
+                        Optional.empty(), Map.of(AnnotationName.SHARED_ACCOUNT, value));
+        var _ = owners.owner(account).execute(newOp(), change);
+        identifiers.renew(account, owners.owner(account).current());
     }
 
     /**

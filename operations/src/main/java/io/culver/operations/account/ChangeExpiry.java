@@ -41,16 +41,27 @@ public record ChangeExpiry(
     private static final String STANDARD = "default";
 
     /**
-     * The account's periods, and which of them are its own.
+     * The account's periods.
      *
      * @param expunged the number of messages, if they were to be expunged now
      */
-    public record Expiry(
-            String trash,
-            boolean ownTrash,
-            String junk,
-            boolean ownJunk,
-            Optional<Long> expunged) {}
+    public record Expiry(Period trash, Period junk, Optional<Long> expunged) {}
+
+    /**
+     * The period of one mailbox.
+     *
+     * @param days absent for never
+     * @param own false if it is the default
+     */
+    public record Period(Optional<Integer> days, boolean own) {
+        private static Period of(ExpiryPeriod period, boolean own) {
+            return new Period(Optional.of(period.days()).filter(it -> it > 0), own);
+        }
+
+        private String text() {
+            return new ExpiryPeriod(days.orElse(0)) + (own ? "" : " (default)");
+        }
+    }
 
     @Override
     public Audit audit() {
@@ -72,10 +83,8 @@ public record ChangeExpiry(
         }
         ExpiryPeriods periods = on.get(MailExpiry.class).periods(own);
         return new Expiry(
-                periods.trash().toString(),
-                own.trash().isPresent(),
-                periods.junk().toString(),
-                own.junk().isPresent(),
+                Period.of(periods.trash(), own.trash().isPresent()),
+                Period.of(periods.junk(), own.junk().isPresent()),
                 now ? Optional.of(on.get(MailExpiry.class).expire(id)) : Optional.empty());
     }
 
@@ -92,8 +101,8 @@ public record ChangeExpiry(
 
     @Override
     public void print(Expiry expiry, Output out) {
-        out.line("trash: %s%s", expiry.trash(), expiry.ownTrash() ? "" : " (default)");
-        out.line("junk: %s%s", expiry.junk(), expiry.ownJunk() ? "" : " (default)");
+        out.line("trash: %s", expiry.trash().text());
+        out.line("junk: %s", expiry.junk().text());
         expiry.expunged().ifPresent(it -> out.line("%d messages expunged", it));
     }
 }

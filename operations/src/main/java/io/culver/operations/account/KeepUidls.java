@@ -44,13 +44,12 @@ public record KeepUidls(
     /**
      * What is kept afterwards.
      *
-     * @param listed all kept ones, in the form of the argument, if none was given
+     * @param listed all kept ones, if none was given
      */
-    public record Result(int kept, List<String> listed) {
-        public Result {
-            listed = List.copyOf(listed);
-        }
-    }
+    public record Result(int kept, List<Kept> listed) {}
+
+    /** A message of INBOX with its UIDL. */
+    public record Kept(long uid, String uidl) {}
 
     @Override
     public Audit audit() {
@@ -65,7 +64,7 @@ public record KeepUidls(
                 kept.size(),
                 kept.entrySet().stream()
                         .filter(_ -> uidls.isEmpty())
-                        .map(it -> it.getKey().value() + "=" + it.getValue())
+                        .map(it -> new Kept(it.getKey().value(), it.getValue()))
                         .toList());
     }
 
@@ -93,7 +92,7 @@ public record KeepUidls(
     @Override
     public void print(Result result, Output out) {
         if (uidls.isEmpty()) {
-            result.listed().forEach(it -> out.line("%s", it));
+            result.listed().forEach(it -> out.line("%d=%s", it.uid(), it.uidl()));
         } else {
             out.line("kept UIDLs: %d", result.kept());
         }

@@ -1,6 +1,7 @@
 package io.culver.operations.account;
 
 import io.culver.model.LoginName;
+import io.culver.operations.access.Access;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -8,8 +9,12 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import java.util.stream.Collectors;
 
-/** Fails with {@code NO_SUCH_ACCOUNT}, or {@code ALREADY_EXISTS} if the name is taken again. */
+/**
+ * Aliases outside the caller's domains are not restored. Fails with {@code NO_SUCH_ACCOUNT}, or
+ * {@code ALREADY_EXISTS} if the name is taken again.
+ */
 @Description(
         name = "account undelete",
         right = Right.ACCOUNTS,
@@ -24,7 +29,19 @@ public record UndeleteAccount(
 
     @Override
     public Done run(Services on) {
-        on.accounts().deletion().undelete(account);
+        Access access = on.get(Access.class);
+        on.accounts()
+                .deletion()
+                .undelete(
+                        account,
+                        entry -> {
+                            access.requireUnprotected(on.caller(), entry.account());
+                            return entry.with(
+                                    entry.login(),
+                                    entry.aliases().stream()
+                                            .filter(it -> access.has(on.caller(), it))
+                                            .collect(Collectors.toSet()));
+                        });
         return new Done();
     }
 

@@ -38,6 +38,9 @@ public @interface Description {
     /** Whether its command has {@code --json}. See {@link Output#isJson}. */
     boolean json() default false;
 
+    /** Whether its command has {@code --units}. See {@link Output#hasUnits}. */
+    boolean units() default false;
+
     /** Whether only the console calls it. Then it has neither a command nor a route. */
     boolean isForConsole() default false;
 

@@ -13,6 +13,15 @@ public interface Output {
     /** Prints a line that is no part of the result, on standard error. */
     void note(String text);
 
+    /** Prints each line of a text file as a {@link #note}, and deletes the file. */
+    void notes(StoredFile file);
+
+    /** Moves a bar on standard error. */
+    void progress(String title, long done, long total);
+
+    /** Whether sizes are also shown in MiB and the like. See {@link Description#units}. */
+    boolean hasUnits();
+
     /** Whether {@code --json} was given. See {@link Description#json}. */
     boolean isJson();
 
@@ -21,4 +30,7 @@ public interface Output {
 
     /** Reports that a part of the work failed. The command's exit code is then 1. */
     void failure(String text);
+
+    /** Makes the command's exit code 1. */
+    void fails();
 }

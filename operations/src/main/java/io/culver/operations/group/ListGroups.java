@@ -1,29 +1,37 @@
 package io.culver.operations.group;
 
+import io.culver.accounts.directory.Groups;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.operations.access.Access;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
+import io.culver.operations.api.Paged;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** A group that does not exist has no users. */
+/** A group belongs to the domain after its @. One that does not exist has no users. */
 @Description(
         name = "group list",
         right = Right.LOOKUP,
         reads = true,
+        limitsItself = true,
         text = "Lists all groups, or the users in one.")
 public record ListGroups(
         @Argument(label = "GROUP", text = "The group whose users are listed.")
-                Optional<GroupName> group)
-        implements Operation<ListGroups.Names> {
-    /** Of groups or of users; sorted, and at most 10,000. */
-    public record Names(List<String> names) {}
+                Optional<GroupName> group,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<ListGroups.Page>, Paged {
+
+    /** Either groups or users, in the order of their names. */
+    public record Page(List<GroupName> groups, List<LoginName> users, Optional<String> next) {}
 
     @Override
     public Audit audit() {
@@ -31,17 +39,27 @@ public record ListGroups(
     }
 
     @Override
-    public Names run(Services on) {
-        return new Names(
-                group.isPresent()
-                        ? on.accounts().groups().users(group.get()).stream()
-                                .map(LoginName::value)
-                                .toList()
-                        : on.accounts().groups().list().stream().map(GroupName::value).toList());
+    public Page run(Services on) {
+        Access access = on.get(Access.class);
+        Groups groups = on.accounts().groups();
+        Predicate<LoginName> isWanted =
+                it -> access.has(on.caller(), it) && it.value().compareTo(after.orElse("")) > 0;
+        if (group.isPresent()) {
+            List<LoginName> users =
+                    groups.users(group.get()).stream().filter(isWanted).limit(pageSize()).toList();
+            return new Page(List.of(), users, next(users));
+        }
+        List<GroupName> page = groups.list(it -> isWanted.test(it.identifier()), pageSize());
+        return new Page(page, List.of(), next(page.stream().map(GroupName::identifier).toList()));
+    }
+
+    private Optional<String> next(List<LoginName> page) {
+        return page.size() < pageSize() ? Optional.empty() : Optional.of(page.getLast().value());
     }
 
     @Override
-    public void print(Names result, Output out) {
-        result.names().forEach(name -> out.line("%s", name));
+    public void print(Page page, Output out) {
+        page.groups().forEach(it -> out.line("%s", it));
+        page.users().forEach(it -> out.line("%s", it));
     }
 }

@@ -12,6 +12,7 @@ import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
 import io.culver.operations.account.UndeleteAccount;
+import io.culver.operations.api.Operation;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.proto.IdCodec;
 import io.culver.proto.QuotaCodec;
@@ -94,6 +95,12 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
         return channel;
     }
 
+    /** Runs an operation, and returns its last result. */
+    public <R extends Record> R run(Operation<R> operation) {
+        return new OperationsClient(channel).run(operation);
+    }
+
+    /** Adds an account, by a call that servers of all versions have. */
     public AccountId addAccount(LoginName login, Secret password) {
         var request =
                 AddAccountRequest.newBuilder()

@@ -40,15 +40,12 @@ public final class CommandTree {
     /** Subcommands of {@code account} with a class of their own. */
     private static final List<Class<?>> ACCOUNT_COMMANDS =
             List.of(
-                    ActsForOthersCommand.class,
                     AppPasswordCommand.class,
                     LoginsCommand.class,
                     MoveAccountCommand.class,
                     OpenAccountCommand.class,
                     PackAccountCommand.class,
-                    RetentionCommand.class,
                     SecondFactorCommand.class,
-                    SharedAccountCommand.class,
                     UnpackAccountCommand.class);
 
     /** A command that is made only when it is needed. */

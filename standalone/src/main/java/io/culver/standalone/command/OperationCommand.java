@@ -1,8 +1,10 @@
 package io.culver.standalone.command;
 
 import io.culver.model.GroupName;
+import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptText;
 import io.culver.operations.api.Argument;
+import io.culver.operations.api.AsksForPassword;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
@@ -11,12 +13,16 @@ import io.culver.operations.api.Paged;
 import io.culver.operations.api.Pages;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.api.WrongUsage;
 import io.culver.operations.file.DeleteFile;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
+import java.io.ByteArrayOutputStream;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -28,9 +34,11 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import me.tongfei.progressbar.ProgressBar;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,6 +59,9 @@ final class OperationCommand implements Callable<Integer>, Output {
     /** The text of each value that was parsed, which may have been normalized. */
     private final IdentityHashMap<Object, Object> typed = new IdentityHashMap<>();
 
+    private final PasswordOption password = new PasswordOption();
+
+    private Optional<ProgressBar> bar = Optional.empty();
     private int exitCode = CommandLine.ExitCode.OK;
 
     private OperationCommand(OperationType type, String word) {
@@ -59,6 +70,10 @@ final class OperationCommand implements Callable<Integer>, Output {
         spec.usageMessage().description(type.description().text());
         for (Field field : type.arguments()) {
             if (!field.argument().isInCommand()) {
+                continue;
+            }
+            if (isPassword(field)) {
+                spec.addMixin("password", CommandSpec.forAnnotatedObject(password));
                 continue;
             }
             ArgSpec argument =
@@ -75,6 +90,13 @@ final class OperationCommand implements Callable<Integer>, Output {
                             .description("Prints JSON, an object in each line.")
                             .build());
         }
+        if (type.description().units()) {
+            spec.add(
+                    OptionSpec.builder("--units")
+                            .description(
+                                    "Also shows storage in MiB, GiB and the like, as on a terminal.")
+                            .build());
+        }
         if (type.name().equals(word)) { // others inherit --data from the command above them
             spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
         }
@@ -85,6 +107,10 @@ final class OperationCommand implements Callable<Integer>, Output {
      */
     static CommandLine of(OperationType type, String word) {
         return new CommandLine(new OperationCommand(type, word).spec);
+    }
+
+    private static boolean isPassword(Field field) {
+        return field.type() == Secret.class && field.argument().option().equals("--password");
     }
 
     private ArgSpec position(Field field) {
@@ -124,18 +150,32 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     @Override
     public Integer call() {
-        var _ = operations(_ -> UNSENT); // wrong arguments are named without a running service
+        boolean lacksPassword =
+                checked().getFirst() instanceof AsksForPassword it && it.lacksPassword();
         try (AdministrationClient connection = RunningService.connect(spec)) {
+            if (lacksPassword) {
+                password.askTwice();
+            }
             var client = new OperationsClient(connection.channel());
             List<StoredFile> files = new ArrayList<>();
             try {
-                operations(path -> upload(client, path, files))
-                        .forEach(it -> run(client, it));
+                operations(path -> upload(client, path, files)).forEach(it -> run(client, it));
             } finally {
+                endProgress();
                 files.forEach(it -> client.run(new DeleteFile(it.value())));
             }
         }
         return exitCode;
+    }
+
+    /** Names wrong arguments without a running service. */
+    private List<Operation<?>> checked() {
+        try {
+            return operations(_ -> UNSENT);
+        } catch (WrongUsage wrong) {
+            throw new ParameterException(
+                    spec.commandLine(), String.valueOf(wrong.getMessage()), wrong);
+        }
     }
 
     private static StoredFile upload(OperationsClient client, Path path, List<StoredFile> sent) {
@@ -151,7 +191,8 @@ final class OperationCommand implements Callable<Integer>, Output {
         if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
         } else if (operation instanceof Paged) {
-            operation.print(Pages.joined(isJson() ? operation.forJson() : operation, client::run), this);
+            operation.print(
+                    Pages.joined(isJson() ? operation.forJson() : operation, client::run), this);
         } else {
             operation.print(client.run(operation), this);
         }
@@ -178,6 +219,9 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     private List<?> values(Field field, Function<Path, StoredFile> files) {
+        if (isPassword(field)) {
+            return password.given().stream().toList();
+        }
         ArgSpec argument = arguments.get(field.name());
         if (argument == null) {
             return List.of();
@@ -217,6 +261,8 @@ final class OperationCommand implements Callable<Integer>, Output {
                             : TextForms.parse(field.type(), text);
             typed.put(value, text);
             return value;
+        } catch (WrongUsage wrong) {
+            throw wrong;
         } catch (IllegalArgumentException wrong) {
             if (field.type() == GroupName.class) { // scripts expect the exit code 2 here, else 1
                 throw new ParameterException(
@@ -239,6 +285,36 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     @Override
+    public void notes(StoredFile file) {
+        var text = new ByteArrayOutputStream();
+        try (AdministrationClient connection = RunningService.connect(spec)) {
+            new OperationsClient(connection.channel()).download(file.value()).writeTo(text);
+            var _ = connection.run(new DeleteFile(file.value()));
+        }
+        text.toString(StandardCharsets.UTF_8).lines().forEach(this::note);
+    }
+
+    @Override
+    public void progress(String title, long done, long total) {
+        bar = bar.or(() -> Optional.of(ProgressBars.of(title).setInitialMax(total).build()));
+        bar.ifPresent(it -> it.maxHint(total).stepTo(done));
+        if (done == total) {
+            endProgress();
+        }
+    }
+
+    private void endProgress() {
+        bar.ifPresent(ProgressBar::close);
+        bar = Optional.empty();
+    }
+
+    @Override
+    public boolean hasUnits() {
+        return Boolean.TRUE.equals(spec.findOption("--units").getValue())
+                || Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
+
+    @Override
     public boolean isJson() {
         return type.description().json()
                 && Boolean.TRUE.equals(spec.findOption("--json").getValue());
@@ -254,6 +330,11 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void failure(String text) {
         spec.commandLine().getErr().println("culver: " + text);
         spec.commandLine().getErr().flush();
+        fails();
+    }
+
+    @Override
+    public void fails() {
         exitCode = CommandLine.ExitCode.SOFTWARE;
     }
 }

@@ -30,11 +30,8 @@ final class PasswordOption {
             description = "A file whose first line is the password; - is standard input.")
     private @Nullable Path file;
 
-    /** Reads a new password. On a terminal it must be typed twice. */
-    Secret get() throws IOException {
-        Optional<Secret> given = given();
-        return given.isPresent() ? given.get() : askTwice();
-    }
+    /** Standard input can be read only once. */
+    private Optional<Secret> known = Optional.empty();
 
     /**
      * Reads an existing password.
@@ -49,11 +46,17 @@ final class PasswordOption {
                 : Secret.of(new String(console().readPassword("Password: ")));
     }
 
-    boolean isGiven() {
-        return password != null || file != null;
+    /** The password of the options, or the one that was asked for. */
+    Optional<Secret> given() {
+        try {
+            known = known.isPresent() ? known : read();
+            return known;
+        } catch (IOException e) {
+            throw new IllegalArgumentException(ErrorText.of(e), e);
+        }
     }
 
-    private Optional<Secret> given() throws IOException {
+    private Optional<Secret> read() throws IOException {
         if (password != null) {
             return Optional.of(Secret.of(password));
         }
@@ -68,14 +71,15 @@ final class PasswordOption {
         return Optional.empty();
     }
 
-    private static Secret askTwice() {
+    /** Asks for a new password on the terminal. */
+    void askTwice() {
         Console console = console();
         char[] first = console.readPassword("Password: ");
         char[] second = console.readPassword("Again: ");
         if (!Arrays.equals(first, second)) {
             throw new ConfigurationException("the two passwords differ: try again");
         }
-        return Secret.of(new String(first));
+        known = Optional.of(Secret.of(new String(first)));
     }
 
     private static Console console() {

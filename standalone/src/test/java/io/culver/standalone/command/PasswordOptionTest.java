@@ -9,6 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -21,7 +22,7 @@ class PasswordOptionTest {
                 new ByteArrayInputStream(
                         "Gr\u00FC\u00DFe 5\r\nx".getBytes(StandardCharsets.UTF_8)));
         try {
-            assertEquals(Secret.of("Gr\u00FC\u00DFe 5"), option.get());
+            assertEquals(Optional.of(Secret.of("Gr\u00FC\u00DFe 5")), option.given());
         } finally {
             System.setIn(before);
         }
@@ -31,7 +32,7 @@ class PasswordOptionTest {
     @Test
     void saysWhatToDoWithoutATerminal() {
         var option = new PasswordOption();
-        var refusal = assertThrows(ConfigurationException.class, option::get);
+        var refusal = assertThrows(ConfigurationException.class, option::askTwice);
         assertEquals("no password: give --password-file or --password", refusal.getMessage());
     }
 }

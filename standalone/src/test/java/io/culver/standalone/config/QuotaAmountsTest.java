@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.operations.account.QuotaAmount;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,7 +16,8 @@ class QuotaAmountsTest {
     @CsvSource({"0,0", "1536,1536", "64k,65536", "5M,5242880", "2G,2147483648", "1T,1099511627776"})
     void readsOctetsWithUnits(String text, long octets) {
         assertEquals(
-                new QuotaSetting.AtMost(octets), QuotaAmounts.setting(QuotaResource.STORAGE, text));
+                new QuotaSetting.AtMost(octets),
+                QuotaAmounts.standard(QuotaResource.STORAGE, text));
     }
 
     @Test
@@ -27,21 +29,20 @@ class QuotaAmountsTest {
                 new QuotaSetting.Unlimited(),
                 QuotaAmounts.standard(QuotaResource.MAILBOX, "unlimited"));
         assertEquals(
-                new QuotaSetting.Standard(),
-                QuotaAmounts.setting(QuotaResource.MESSAGE, "default"));
+                new QuotaSetting.Standard(), new QuotaAmount("default").of(QuotaResource.MESSAGE));
     }
 
     @ParameterizedTest
     @CsvSource({"MESSAGE,5K", "STORAGE,5X", "STORAGE,-1", "STORAGE,1.5G", "MAILBOX,''"})
     void refusesInvalidLimits(QuotaResource resource, String text) {
-        assertThrows(ConfigurationException.class, () -> QuotaAmounts.setting(resource, text));
+        assertThrows(ConfigurationException.class, () -> QuotaAmounts.standard(resource, text));
     }
 
     @Test
     void refusesTooLargeNumbers() {
         assertThrows(
                 ConfigurationException.class,
-                () -> QuotaAmounts.setting(QuotaResource.STORAGE, "999999999999999T"));
+                () -> QuotaAmounts.standard(QuotaResource.STORAGE, "999999999999999T"));
     }
 
     @Test

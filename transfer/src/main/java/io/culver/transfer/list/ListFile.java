@@ -92,6 +92,11 @@ public final class ListFile {
         return new ListFile(TextFile.decode(Files.readAllBytes(file), file), columns);
     }
 
+    /** As {@link #read}, for a file that was uploaded. */
+    public static ListFile of(byte[] octets, String name, Columns columns) {
+        return new ListFile(TextFile.decode(octets, name), columns);
+    }
+
     /** The number of lines, from which the progress can be computed. */
     public long lines() {
         return text.lines().count();

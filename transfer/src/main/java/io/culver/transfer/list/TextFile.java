@@ -22,6 +22,10 @@ public final class TextFile {
      * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
      */
     public static String decode(byte[] octets, Path file) {
+        return decode(octets, file.toString());
+    }
+
+    static String decode(byte[] octets, String file) {
         try {
             String text = charset(octets).newDecoder().decode(ByteBuffer.wrap(octets)).toString();
             if (text.indexOf('\0') < 0) {

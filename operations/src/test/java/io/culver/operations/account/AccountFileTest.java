@@ -1,4 +1,4 @@
-package io.culver.standalone.accountfile;
+package io.culver.operations.account;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -11,15 +11,12 @@ import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,8 +28,6 @@ class AccountFileTest {
             List.of(
                     "2 ada@example.org Gr\u00FC\u00DFe, 5 {STORAGE=AtMost[amount=20971520]}",
                     "3 bob #{SSHA}abc= {}");
-
-    @TempDir private Path folder;
 
     @ParameterizedTest
     @ValueSource(
@@ -162,9 +157,8 @@ class AccountFileTest {
     }
 
     private List<String> read(String text, Charset encoding, String domain) throws IOException {
-        Path file = Files.write(folder.resolve("accounts"), text.getBytes(encoding));
         List<String> read = new ArrayList<>();
-        AccountFile.read(file, domain)
+        AccountFile.of(text.getBytes(encoding), "accounts", domain)
                 .visit(
                         new AccountFile.Visitor() {
                             @Override

@@ -1,4 +1,4 @@
-package io.culver.standalone.accountfile;
+package io.culver.operations.account;
 
 import io.culver.model.LoginName;
 import io.culver.model.NewAccount;
@@ -6,17 +6,15 @@ import io.culver.model.NewAccount.Credential;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
-import io.culver.standalone.config.ConfigurationException;
-import io.culver.standalone.config.QuotaAmounts;
 import io.culver.transfer.InvalidInputException;
 import io.culver.transfer.list.Columns;
 import io.culver.transfer.list.ListFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -24,17 +22,14 @@ import java.util.stream.Collectors;
  * The accounts of another system: a CSV file with a header, or a JSON object in each line. Both
  * have the same columns.
  */
-public final class AccountFile {
+final class AccountFile {
     private static final String ACCOUNT = "account";
     private static final String PASSWORD = "password";
     private static final String HASH = "hash";
     private static final String ALIASES = ListFile.ALIASES;
     private static final String DOMAIN = "domain";
 
-    /**
-     * The longest password or hash, in characters. Bounds the size of calls with hundreds of
-     * accounts; the service accepts less.
-     */
+    /** The longest password or hash, in characters. */
     private static final int CREDENTIAL_MAX = 1_024;
 
     /** Separates aliases in one cell. */
@@ -75,7 +70,7 @@ public final class AccountFile {
     }
 
     /** Receives the accounts, in the order of the file. */
-    public interface Visitor {
+    interface Visitor {
         void account(long line, NewAccount account);
 
         /** A line from which no account can be made. */
@@ -85,16 +80,35 @@ public final class AccountFile {
     /**
      * Reads a file.
      *
+     * @param name of the file, for errors
      * @param domain the domain of names without one, if their line has none either; may be empty
      * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
      */
-    public static AccountFile read(Path file, String domain) throws IOException {
-        return new AccountFile(ListFile.read(file, COLUMNS), domain);
+    static AccountFile of(byte[] octets, String name, String domain) {
+        return new AccountFile(ListFile.of(octets, name, COLUMNS), domain);
     }
 
     /** The number of lines, from which the progress can be computed. */
-    public long lines() {
+    long lines() {
         return list.lines();
+    }
+
+    /** The number of lines that {@link #visit} passes on, valid or not. Fails as that does. */
+    long countRows() throws IOException {
+        var rows = new AtomicLong();
+        list.visit(
+                new ListFile.Visitor() {
+                    @Override
+                    public void row(ListFile.Row row) {
+                        rows.incrementAndGet();
+                    }
+
+                    @Override
+                    public void invalid(ListFile.Row row, String reason) {
+                        rows.incrementAndGet();
+                    }
+                });
+        return rows.get();
     }
 
     /**
@@ -103,7 +117,7 @@ public final class AccountFile {
      * @throws InvalidInputException if the file is a JSON array, or the header of a CSV file is
      *     invalid
      */
-    public void visit(Visitor visitor) throws IOException {
+    void visit(Visitor visitor) throws IOException {
         list.visit(
                 new ListFile.Visitor() {
                     @Override
@@ -111,7 +125,7 @@ public final class AccountFile {
                         NewAccount account;
                         try {
                             account = account(row);
-                        } catch (IllegalArgumentException | ConfigurationException e) {
+                        } catch (IllegalArgumentException e) {
                             invalid(row, String.valueOf(e.getMessage()));
                             return;
                         }
@@ -128,21 +142,21 @@ public final class AccountFile {
     private NewAccount account(ListFile.Row row) {
         String name = row.word(ACCOUNT);
         if (name.isEmpty()) {
-            throw new ConfigurationException("no account");
+            throw new InvalidInputException("no account");
         }
         String password = row.exact(PASSWORD);
         String hash = row.word(HASH);
         if (password.isEmpty() == hash.isEmpty()) {
-            throw new ConfigurationException("give either a password or a hash");
+            throw new InvalidInputException("give either a password or a hash");
         }
         if (password.length() > CREDENTIAL_MAX || hash.length() > CREDENTIAL_MAX) {
-            throw new ConfigurationException("the password is too long");
+            throw new InvalidInputException("the password is too long");
         }
         Map<QuotaResource, QuotaSetting> quota = new EnumMap<>(QuotaResource.class);
         LIMITS.forEach((column, resource) -> {
             String limit = row.word(column);
             if (!limit.isEmpty()) {
-                quota.put(resource, QuotaAmounts.setting(resource, limit));
+                quota.put(resource, new QuotaAmount(limit).of(resource));
             }
         });
         Set<LoginName> aliases =

@@ -1,0 +1,63 @@
+package io.culver.operations.account;
+
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.model.LoginName;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.Map;
+import java.util.Optional;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}. */
+@Description(
+        name = "account quota",
+        right = Right.ACCOUNTS,
+        units = true,
+        text = {
+            "Sets limits of an account, and shows its usage and limits.",
+            "Limits that are not given stay as they are."
+        })
+public record ChangeQuota(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(option = "--storage", label = "OCTETS", text = QuotaAmount.STORAGE)
+                Optional<QuotaAmount> storage,
+        @Argument(option = "--messages", label = "COUNT", text = QuotaAmount.MESSAGES)
+                Optional<QuotaAmount> messages,
+        @Argument(option = "--mailboxes", label = "COUNT", text = QuotaAmount.MAILBOXES)
+                Optional<QuotaAmount> mailboxes)
+        implements Operation<AccountQuota> {
+
+    public ChangeQuota {
+        var _ = QuotaAmount.settings(storage, messages, mailboxes);
+    }
+
+    private Map<QuotaResource, QuotaSetting> settings() {
+        return QuotaAmount.settings(storage, messages, mailboxes);
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of(settings().isEmpty() ? "find-account" : "set-quota").withAccount(account);
+    }
+
+    @Override
+    public AccountQuota run(Services on) {
+        if (!settings().isEmpty()) {
+            on.get(MailSettings.class).setQuota(account, settings());
+        }
+        return AccountQuota.of(
+                on.get(AccountOwners.class).owner(on.accounts().find(account)).quota());
+    }
+
+    @Override
+    public void print(AccountQuota quota, Output out) {
+        quota.print(out);
+    }
+}

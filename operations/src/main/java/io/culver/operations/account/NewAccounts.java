@@ -1,0 +1,90 @@
+package io.culver.operations.account;
+
+import io.culver.accounts.directory.NameForms;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.NewAccount;
+import io.culver.model.NewAccount.Credential;
+import io.culver.operations.access.Access;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Services;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** Adds the accounts of a file that the caller may add, or only finds out which these are. */
+final class NewAccounts implements FileRun.Step {
+    private final Services on;
+    private final boolean isPreview;
+    private final AtomicLong added = new AtomicLong();
+    private final AtomicLong existed = new AtomicLong();
+
+    /** The names of the accounts that were added, each in the form that stands for all others. */
+    private final Map<String, Earlier> earlier = new ConcurrentHashMap<>();
+
+    private record Earlier(long line, Credential credential) {}
+
+    NewAccounts(Services on, boolean isPreview) {
+        this.on = on;
+        this.isPreview = isPreview;
+    }
+
+    long added() {
+        return added.get();
+    }
+
+    long existed() {
+        return existed.get();
+    }
+
+    @Override
+    public void take(long line, NewAccount account) {
+        List<LoginName> names =
+                Stream.concat(Stream.of(account.login()), account.aliases().stream()).toList();
+        names.forEach(it -> on.get(Access.class).requireAccount(on.caller(), it, true));
+        Earlier same = earlier.get(key(account.login()));
+        if (same != null && same.credential().equals(account.credential())) {
+            existed.incrementAndGet();
+            return;
+        }
+        names.forEach(this::requireNotEarlier);
+        if (!(isPreview ? on.accounts().wouldAdd(account) : on.accounts().add(account))) {
+            existed.incrementAndGet();
+            return;
+        }
+        added.incrementAndGet();
+        names.forEach(it -> earlier.put(key(it), new Earlier(line, account.credential())));
+        log(account.login(), "");
+    }
+
+    private void requireNotEarlier(LoginName name) {
+        Earlier other = earlier.get(key(name));
+        if (other != null) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "Line %d has the name %s, too".formatted(other.line(), name));
+        }
+    }
+
+    private String key(LoginName name) {
+        return Collections.min(
+                        on.get(NameForms.class).of(name), Comparator.comparing(LoginName::value))
+                .value();
+    }
+
+    @Override
+    public void refused(LoginName account, String reason) {
+        log(account, reason);
+    }
+
+    private void log(LoginName account, String reason) {
+        if (!isPreview) {
+            Audit.of("add-account").withAccount(account).log(on.caller(), reason);
+        }
+    }
+}
