@@ -143,6 +143,7 @@ public final class AccountService implements AutoCloseable {
                         credentials,
                         appPasswords,
                         secondFactors,
+                        config.countries(),
                         actingUsers,
                         throttle,
                         node.otherNodes(),

@@ -25,13 +25,13 @@ import io.culver.operations.group.ListGroups;
 import io.culver.operations.group.RemoveFromGroup;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.login.EndSessions;
+import io.culver.operations.login.ListSessions;
 import io.culver.operations.past.RestoreMailboxes;
 import io.culver.operations.past.UndeleteMessages;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
-import io.culver.standalone.administration.SessionsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.testkit.imap.ImapClient;
@@ -234,9 +234,9 @@ class OperationsTest {
             assertEquals(1, operations.run(undelete(name, Optional.empty())).messages());
             awaitAudit("undelete-messages", name, "success");
 
-            var sessions = new SessionsClient(client);
-            eventually(() -> sessions.list(Optional.of(name)).all().size() == 1);
-            String id = sessions.list(Optional.of(name)).all().getFirst().name();
+            var list = new ListSessions(Optional.of(name), Optional.empty(), Optional.empty());
+            eventually(() -> operations.run(list).sessions().size() == 1);
+            String id = operations.run(list).sessions().getFirst().id();
             assertEquals(1, operations.run(new EndSessions(new AccountOrSession(id))).sessions());
             operations.run(new EndSessions(new AccountOrSession(name.value())));
             awaitAudit("end-sessions", name, "success");

@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.lmtp.limits.LmtpLimits;
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.ScriptText;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.sieve.ActivateScript;
+import io.culver.operations.sieve.PutScript;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.ScriptsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -16,7 +19,6 @@ import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
@@ -102,11 +104,11 @@ class RelayedMailTest {
     }
 
     private static void activate(String script) {
-        var scripts = new ScriptsClient(administration, new SecureRandom(), new LoginName(ADA));
+        var operations = new OperationsClient(administration.channel());
         var name = new ScriptName("main");
         String own = script.replace("\"away\"", "\"away " + round + "\"") + " # " + round;
-        scripts.change(scripts.scripts().put(name, own));
-        scripts.change(scripts.scripts().activate(name));
+        operations.run(new PutScript(new LoginName(ADA), name, new ScriptText(own)));
+        operations.run(new ActivateScript(new LoginName(ADA), name));
     }
 
     /** Sends a message, and does not wait for the replies to it. */

@@ -11,10 +11,11 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
 import io.culver.model.SpecialUse;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.mailbox.SetMailboxUse;
 import io.culver.sample.GeneratedMail;
 import io.culver.sample.MailGenerator;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.MailboxUses;
 import io.culver.standalone.comparison.PipedDovecot;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
@@ -102,8 +103,8 @@ class RemoteImportTest {
     private static void fill(ImapClient there) {
         there.command("CREATE Work/&ANw-bersicht").orThrow();
         there.command("CREATE Old").orThrow();
-        new MailboxUses(administration, new SplittableRandom(17))
-                .set(THERE, new MailboxName("Old"), SpecialUse.ALL);
+        new OperationsClient(administration.channel())
+                .run(new SetMailboxUse(THERE, new MailboxName("Old"), SpecialUse.ALL));
         there.command("SUBSCRIBE Work").orThrow();
         there.command("SUBSCRIBE Work/&ANw-bersicht").orThrow();
         var generator = new MailGenerator(new SplittableRandom(17));

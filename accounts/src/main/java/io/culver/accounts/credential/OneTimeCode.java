@@ -33,10 +33,28 @@ public final class OneTimeCode {
     public static URI uri(LoginName login, Octets seed) {
         String name = login.value();
         String issuer = name.contains("@") ? name.substring(name.lastIndexOf('@') + 1) : "Culver";
-        String secret = new Base32().encodeAsString(seed.toArray()).replace("=", "");
+        String secret = formatSeed(seed);
         return URI.create(
                 "otpauth://totp/%s:%s?secret=%s&issuer=%s"
                         .formatted(escaped(issuer), escaped(name), secret, escaped(issuer)));
+    }
+
+    /** A seed in Base32. RFC 4648 §6 */
+    public static String formatSeed(Octets seed) {
+        return new Base32().encodeAsString(seed.toArray()).replace("=", "");
+    }
+
+    /**
+     * Reads what {@link #formatSeed} has written.
+     *
+     * @throws IllegalArgumentException if the text is no seed of {@link #SEED_OCTETS}
+     */
+    public static Octets parseSeed(String text) {
+        Octets seed = Octets.wrap(new Base32().decode(text));
+        if (seed.size() != SEED_OCTETS || !formatSeed(seed).equals(text)) {
+            throw new IllegalArgumentException("not a seed of 32 capital letters and digits");
+        }
+        return seed;
     }
 
     private static String escaped(String text) {

@@ -50,11 +50,81 @@ public final class SecondFactors {
      * Returns the seed of the codes, a new one each time.
      */
     public Octets requireWithCodes(AccountId account) {
-        byte[] octets = new byte[OneTimeCode.SEED_OCTETS];
-        random.nextBytes(octets);
-        Octets seed = Octets.wrap(octets);
+        Octets seed = newSeed();
         require(account, seed);
         return seed;
+    }
+
+    /** A random seed, for {@link #confirm}. */
+    public Octets newSeed() {
+        byte[] octets = new byte[OneTimeCode.SEED_OCTETS];
+        random.nextBytes(octets);
+        return Octets.wrap(octets);
+    }
+
+    /**
+     * As {@link #requireWithCodes}, once the user's app has made a code of this seed. That code is
+     * then used. Can be repeated. Fails with {@code INVALID} for a wrong code; {@code
+     * ALREADY_EXISTS} if the account has another seed.
+     *
+     * @param permission runs before anything changes, and may refuse
+     */
+    public void confirm(AccountId account, Octets seed, String code, Runnable permission) {
+        if (!hasSeed(account, seed)) {
+            long step =
+                    OneTimeCode.step(seed, code, clock.instant())
+                            .orElseThrow(() ->
+                                    new MailException(
+                                            MailError.INVALID,
+                                            "The code is wrong; check the seed, and the clock of the device"));
+            permission.run();
+            var factor = new SecondFactor(seed, step);
+            boolean isStored =
+                    credentials.add(account, factor)
+                            || credentials.change(
+                                    account,
+                                    SecondFactor.ID,
+                                    current ->
+                                            current.map(SecondFactor.class::cast)
+                                                    .filter(it -> it.seed().size() == 0)
+                                                    .map(_ -> factor));
+            if (!isStored && !hasSeed(account, seed)) {
+                throw new MailException(
+                        MailError.UNAVAILABLE,
+                        "The second factor is being changed by others; try again");
+            }
+        }
+        onRevocation.accept(account, Identity.PASSWORD);
+    }
+
+    /** Fails with {@code ALREADY_EXISTS} if the account has another one. */
+    private boolean hasSeed(AccountId account, Octets seed) {
+        Optional<Octets> stored =
+                find(credentials.list(account)).map(SecondFactor::seed).filter(it -> it.size() > 0);
+        if (stored.filter(it -> !it.equals(seed)).isPresent()) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "The account has one-time codes; remove the second factor first");
+        }
+        return stored.isPresent();
+    }
+
+    /** What an account's password needs. */
+    public enum Kind {
+        NONE,
+        /** The password is refused; app passwords and tokens work. */
+        WITHOUT_CODES,
+        CODES
+    }
+
+    public Kind kind(AccountId account) {
+        return find(credentials.list(account))
+                .map(it -> it.seed().size() > 0 ? Kind.CODES : Kind.WITHOUT_CODES)
+                .orElse(Kind.NONE);
+    }
+
+    private static Optional<SecondFactor> find(List<ExtraCredential> own) {
+        return CredentialRepository.all(own, SecondFactor.class).stream().findFirst();
     }
 
     /** Accepts the password alone from now on. */
@@ -64,8 +134,7 @@ public final class SecondFactors {
 
     /** Separates a one-time code from the password that a client has given. */
     public Check check(AccountId account, List<ExtraCredential> own, Secret given) {
-        Optional<SecondFactor> factor =
-                CredentialRepository.all(own, SecondFactor.class).stream().findFirst();
+        Optional<SecondFactor> factor = find(own);
         if (factor.isEmpty()) {
             return new Check(given, false, () -> {});
         }

@@ -9,6 +9,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.Octets;
 import io.culver.model.SpecialUse;
 import io.culver.model.sieve.SeenIds;
+import io.culver.model.sieve.UserScripts;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -35,6 +36,12 @@ final class MetadataDecisions {
         SortedMap<AnnotationName, Optional<Octets>> requested = new TreeMap<>(request.values());
         if (!requested.keySet().stream().allMatch(AnnotationName::canHaveValue)) {
             throw new MailException(MailError.INVALID, "Invalid annotation name");
+        }
+        if (request.ifScripts()
+                .filter(it -> !it.equals(UserScripts.of(state.annotations().values())))
+                .isPresent()) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "Others keep changing the Sieve scripts; try again");
         }
         if (request.mailbox().isEmpty()) {
             return setOnAccount(requested);

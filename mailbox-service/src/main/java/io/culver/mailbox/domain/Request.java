@@ -17,6 +17,7 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.UidValidity;
 import io.culver.model.sieve.SeenIds;
+import io.culver.model.sieve.UserScripts;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -189,11 +190,21 @@ public sealed interface Request {
      * with {@code NO_SUCH_MAILBOX}; {@code PERMISSION_DENIED} for one that users cannot set; {@code
      * TOO_BIG} for a value that is too long; {@code LIMIT}; {@code USE_REFUSED} for a special use
      * of INBOX, for several uses, and for an unknown one. RFC 5464 §4.3, RFC 6154 §4
+     *
+     * @param ifScripts the Sieve scripts that the account must still have; else {@code UNAVAILABLE}
      */
-    record SetMetadata(Optional<MailboxName> mailbox, Map<AnnotationName, Optional<Octets>> values)
+    record SetMetadata(
+            Optional<MailboxName> mailbox,
+            Map<AnnotationName, Optional<Octets>> values,
+            Optional<UserScripts> ifScripts)
             implements Request {
         public SetMetadata {
             values = Map.copyOf(values);
+        }
+
+        public SetMetadata(
+                Optional<MailboxName> mailbox, Map<AnnotationName, Optional<Octets>> values) {
+            this(mailbox, values, Optional.empty());
         }
     }
 

@@ -27,8 +27,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Right;
-import io.culver.model.Rights;
-import io.culver.model.RightsChange;
 import io.culver.model.Uid;
 import io.culver.proto.AclCodec;
 import io.culver.proto.AnnotationCodec;
@@ -36,7 +34,6 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.QuotaCodec;
-import io.culver.proto.log.AuditLine;
 import io.culver.proto.mailbox.v1.AclRequest;
 import io.culver.proto.mailbox.v1.AclResponse;
 import io.culver.proto.mailbox.v1.CreateRequest;
@@ -284,19 +281,12 @@ public final class MailboxesGrpcService extends MailboxesGrpc.MailboxesImplBase 
         boolean isNegative = request.getIdentifier().startsWith(AclEntry.NEGATIVE);
         LoginName name = NameCodec.loginName(request.getIdentifier().substring(isNegative ? 1 : 0));
         AclIdentifier identifier = identifiers.find(owner, name);
-        RightsChange change = AclCodec.decode(request);
-        if (!isNegative && !change.applyTo(Rights.NONE).isEmpty()) {
-            identifiers.record(identifier, owner, NameCodec.loginName(request.getOwner()), state);
-        }
-        execute(
-                request.getAccountId(),
-                request,
-                new Request.SetAcl(mailbox, identifier, isNegative, change));
-        new AuditLine(null)
-                .event("iam", "set-acl", true)
-                .with("user.name", request.getOwner())
-                .with("user.target.name", request.getIdentifier())
-                .log("Rights changed");
+        identifiers.change(
+                new Request.SetAcl(mailbox, identifier, isNegative, AclCodec.decode(request)),
+                owner,
+                NameCodec.loginName(request.getOwner()),
+                state,
+                change -> execute(request.getAccountId(), request, change));
         Unary.answer(response, SetAclResponse.getDefaultInstance());
     }
 

@@ -11,13 +11,17 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.Parallel;
 import io.culver.model.AccountId;
+import io.culver.model.AclEntry;
 import io.culver.model.AclIdentifier;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Rights;
+import io.culver.proto.log.AuditLine;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Finds the users and groups that clients name in access control lists. RFC 4314 §2 */
@@ -90,6 +95,32 @@ public final class AclIdentifiers {
         sharing.put(
                 SharingRecords.user(user),
                 new SharingRecords.Owner(owner, name, state.isSharedAccount()));
+    }
+
+    /**
+     * Changes rights: records them first if they are given, and logs the change. Fails as {@link
+     * #record}.
+     *
+     * @param execute executes the request in the owner's account
+     */
+    public void change(
+            Request.SetAcl request,
+            AccountId owner,
+            LoginName login,
+            AccountState state,
+            Consumer<Request> execute) {
+        if (!request.isNegative() && !request.change().applyTo(Rights.NONE).isEmpty()) {
+            record(request.identifier(), owner, login, state);
+        }
+        execute.accept(request);
+        new AuditLine(null)
+                .event("iam", "set-acl", true)
+                .with("user.name", login.value())
+                .with(
+                        "user.target.name",
+                        (request.isNegative() ? AclEntry.NEGATIVE : "")
+                                + request.identifier().name())
+                .log("Rights changed");
     }
 
     /**

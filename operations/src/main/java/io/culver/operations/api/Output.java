@@ -10,6 +10,11 @@ public interface Output {
      */
     void line(String format, Object... values);
 
+    /** Prints a text with the line ends that it has. */
+    default void text(String text) {
+        text.lines().forEach(each -> line("%s", each));
+    }
+
     /** Prints a line that is no part of the result, on standard error. */
     void note(String text);
 

@@ -7,6 +7,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Network;
 import io.culver.model.Secret;
+import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class TextForms {
                     Map.entry(LoginName.class, LoginName::new),
                     Map.entry(MailboxName.class, MailboxName::new),
                     Map.entry(Network.class, Network::parse),
+                    Map.entry(ScriptName.class, ScriptName::new),
                     Map.entry(ScriptText.class, ScriptText::new),
                     Map.entry(Secret.class, Secret::of),
                     Map.entry(String.class, text -> text));

@@ -1,7 +1,10 @@
 package io.culver.operations.login;
 
+import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.session.RevokedLogins;
-import io.culver.model.LoginName;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.SessionFilter;
@@ -13,12 +16,14 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Fails with {@code NO_SUCH_ACCOUNT} if the target is neither an account nor a session. */
 @Description(
         name = "session end",
         right = Right.SESSIONS,
+        users = true,
         text = {
             "Disconnects the clients of an account, or one client.",
             "They can log in again. To keep them out, change the password or disable the"
@@ -26,10 +31,17 @@ import java.util.function.Function;
         })
 public record EndSessions(
         @Argument(label = "NAME|ID", text = "The account, or the session's id.")
-                AccountOrSession target)
+                AccountOrSession target,
+        @Argument(isInCommand = false, text = "Only this session of the account that target names.")
+                Optional<String> session)
         implements Operation<EndSessions.Ended> {
     /** The number of ended sessions, and of front ends that did not respond. */
     public record Ended(int sessions, int silentFrontEnds) {}
+
+    /** All sessions of the target. */
+    public EndSessions(AccountOrSession target) {
+        this(target, Optional.empty());
+    }
 
     @Override
     public Audit audit() {
@@ -38,27 +50,33 @@ public record EndSessions(
 
     @Override
     public Ended run(Services on) {
-        return ofAccountOrSession(
-                login -> end(on, new SessionFilter.OfAccount(on.accounts().find(login))),
-                id -> end(on, new SessionFilter.Named(id)));
-    }
-
-    /** Tries the target as an account, and then as a session. */
-    public Ended ofAccountOrSession(
-            Function<LoginName, Ended> account, Function<String, Ended> session) {
-        try {
-            return account.apply(target.login());
-        } catch (MailException refusal) {
-            if (refusal.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw refusal;
-            }
+        Optional<DirectoryEntry> account = on.get(AccountDirectory.class).find(target.login());
+        if (session.isPresent()) {
+            return endOne(on, on.accounts().find(target.login()), session.get());
         }
-        Ended ended = session.apply(target.value());
+        if (account.isPresent()) {
+            return end(on, new SessionFilter.OfAccount(account.get().account()));
+        }
+        Ended ended = end(on, new SessionFilter.Named(target.value()));
         if (ended.sessions() == 0 && ended.silentFrontEnds() == 0) {
             throw new MailException(
                     MailError.NO_SUCH_ACCOUNT, "no account or session has the name " + target);
         }
         return ended;
+    }
+
+    /** Ends nothing unless the session is one of the account. */
+    private static Ended endOne(Services on, AccountId account, String id) {
+        var isFound = new AtomicBoolean();
+        int silent =
+                on.get(OpenSessions.class)
+                        .list(
+                                new SessionFilter.OfAccount(account),
+                                page ->
+                                        page.stream()
+                                                .filter(it -> it.name().equals(id))
+                                                .forEach(_ -> isFound.set(true)));
+        return isFound.get() ? end(on, new SessionFilter.Named(id)) : new Ended(0, silent);
     }
 
     private static Ended end(Services on, SessionFilter filter) {

@@ -11,7 +11,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 
-/** The command checks the script before it is sent. Fails with {@code TOO_BIG}. */
+/** Fails with {@code INVALID} or {@code TOO_BIG}. */
 @Description(
         name = "sieve put-global",
         right = Right.SYSTEM,
@@ -33,7 +33,7 @@ public record PutGlobalScript(
 
     @Override
     public Done run(Services on) {
-        on.get(StoredGlobalScripts.class).put(place, script.value());
+        on.get(StoredGlobalScripts.class).put(place, SieveText.valid(script));
         return new Done();
     }
 

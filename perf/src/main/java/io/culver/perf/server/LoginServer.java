@@ -2,8 +2,10 @@ package io.culver.perf.server;
 
 import io.culver.model.LoginName;
 import io.culver.model.login.AppPassword;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.login.AddAppPassword;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.CredentialsClient;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -83,12 +85,19 @@ public final class LoginServer implements AutoCloseable {
     public Map<String, String> addAppPasswords(List<String> users) {
         var terms = new AppPassword.Terms("phone", Optional.empty(), List.of(), false);
         try (var client = AdministrationClient.open(directory.resolve("data"))) {
-            var credentials = new CredentialsClient(client);
+            var operations = new OperationsClient(client.channel());
             return users.stream()
                     .collect(
                             Collectors.toMap(
                                     it -> it,
-                                    it -> credentials.addAppPassword(new LoginName(it), terms)));
+                                    it ->
+                                            TextForms.format(
+                                                    operations
+                                                            .run(
+                                                                    AddAppPassword.of(
+                                                                            new LoginName(it),
+                                                                            terms))
+                                                            .password())));
         }
     }
 

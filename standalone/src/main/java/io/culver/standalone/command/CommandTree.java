@@ -22,12 +22,8 @@ public final class CommandTree {
                     DemoCommand.class,
                     ServeCommand.class,
                     AccountCommand.class,
-                    MailboxCommand.class,
                     SearchCommand.class,
-                    SessionCommand.class,
                     DialogueCommand.class,
-                    SieveCommand.class,
-                    LimitCommand.class,
                     GroupCommand.class,
                     ImportCommand.class,
                     ExportCommand.class,
@@ -40,12 +36,9 @@ public final class CommandTree {
     /** Subcommands of {@code account} with a class of their own. */
     private static final List<Class<?>> ACCOUNT_COMMANDS =
             List.of(
-                    AppPasswordCommand.class,
-                    LoginsCommand.class,
                     MoveAccountCommand.class,
                     OpenAccountCommand.class,
                     PackAccountCommand.class,
-                    SecondFactorCommand.class,
                     UnpackAccountCommand.class);
 
     /** A command that is made only when it is needed. */

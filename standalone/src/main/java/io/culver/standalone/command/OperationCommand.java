@@ -16,6 +16,7 @@ import io.culver.operations.api.TextForms;
 import io.culver.operations.api.WrongUsage;
 import io.culver.operations.file.DeleteFile;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.sieve.CheckScript;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
 import java.io.ByteArrayOutputStream;
@@ -152,6 +153,9 @@ final class OperationCommand implements Callable<Integer>, Output {
     public Integer call() {
         boolean lacksPassword =
                 checked().getFirst() instanceof AsksForPassword it && it.lacksPassword();
+        if (type.record() == CheckScript.class) { // reading the file has checked it
+            return exitCode;
+        }
         try (AdministrationClient connection = RunningService.connect(spec)) {
             if (lacksPassword) {
                 password.askTwice();
@@ -276,6 +280,12 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void line(String format, Object... values) {
         Object[] shown = Arrays.stream(values).map(it -> typed.getOrDefault(it, it)).toArray();
         spec.commandLine().getOut().println(String.format(Locale.ROOT, format, shown));
+        spec.commandLine().getOut().flush();
+    }
+
+    @Override
+    public void text(String text) {
+        spec.commandLine().getOut().print(text);
         spec.commandLine().getOut().flush();
     }
 

@@ -4,6 +4,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.operations.OperationService;
 import io.culver.operations.api.Surroundings;
+import io.culver.operations.sieve.RelaySetting;
 import io.culver.proto.routing.Nodes;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
@@ -55,6 +56,7 @@ final class Administration {
                                 new Surroundings(process.data(), this::own, search, mailbox),
                                 List.of(
                                         settings.http().outsideAddresses(),
+                                        new RelaySetting(!settings.lmtp().relay().isEmpty()),
                                         settings.throttle().limits())));
         services = new ArrayList<>(service.administrationServices(token, search));
         services.add(operations.forOperator(token));

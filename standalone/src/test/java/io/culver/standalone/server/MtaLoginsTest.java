@@ -13,15 +13,16 @@ import io.culver.model.Network;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.AppPassword.Access;
-import io.culver.model.login.LoginClient;
-import io.culver.model.login.PastLogins;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.login.AddAppPassword;
+import io.culver.operations.login.ListAppPasswords;
+import io.culver.operations.login.ListLogins;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.CredentialsClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ScramClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.UnixDomainSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -180,14 +181,25 @@ class MtaLoginsTest {
     void appPasswordsHaveTheirRights(Access access, boolean opens, boolean sends)
             throws IOException {
         var terms = new AppPassword.Terms(access.name(), Optional.empty(), List.of(), access);
-        var credentials = new CredentialsClient(administration);
-        String secret = credentials.addAppPassword(new LoginName(ADA), terms);
+        String secret = addAppPassword(terms);
 
         assertEquals(sends, mta.ask(plain(1, HOME, ADA, secret)).startsWith("OK"));
         assertEquals(opens, imap(HOME, ADA, secret).startsWith("a OK"));
         eventually(() ->
-                credentials.appPasswords(new LoginName(ADA)).stream()
-                        .anyMatch(it -> it.terms().equals(terms) && it.lastUse().isPresent()));
+                operations().run(new ListAppPasswords(new LoginName(ADA))).passwords().stream()
+                        .anyMatch(it ->
+                                it.name().equals(terms.name())
+                                        && it.access() == access
+                                        && it.used().isPresent()));
+    }
+
+    private OperationsClient operations() {
+        return new OperationsClient(administration.channel());
+    }
+
+    private String addAppPassword(AppPassword.Terms terms) {
+        return TextForms.format(
+                operations().run(AddAppPassword.of(new LoginName(ADA), terms)).password());
     }
 
     @Test
@@ -198,8 +210,7 @@ class MtaLoginsTest {
                         Optional.empty(),
                         List.of(Network.parse("192.0.2.0/24"), Network.parse("127.0.0.0/8")),
                         Access.SEND_ONLY);
-        String secret =
-                new CredentialsClient(administration).addAppPassword(new LoginName(ADA), terms);
+        String secret = addAppPassword(terms);
 
         assertEquals("OK\t1\tuser=" + ADA, mta.ask(plain(1, "192.0.2.9", ADA, secret)));
         assertEquals("FAIL\t2\tuser=" + ADA, mta.ask(plain(2, "198.51.100.9", ADA, secret)));
@@ -227,13 +238,12 @@ class MtaLoginsTest {
             log.leave();
         }
 
-        var credentials = new CredentialsClient(administration);
-        eventually(() -> credentials.logins(user).size() == 2);
-        var client =
-                new LoginClient(InetAddress.ofLiteral("203.0.113.1"), "PLAIN", "TLS", "", true);
-        assertEquals(
-                List.of(client, client),
-                credentials.logins(user).stream().map(PastLogins::client).toList());
+        eventually(() -> operations().run(new ListLogins(user)).logins().size() == 2);
+        for (var it : operations().run(new ListLogins(user)).logins()) {
+            assertEquals(
+                    List.of("203.0.113.1", "PLAIN", "TLS", "", true),
+                    List.of(it.address(), it.mechanism(), it.tls(), it.program(), it.sending()));
+        }
     }
 
     @Test

@@ -6,11 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.model.LoginName;
-import io.culver.model.login.AppPassword;
-import io.culver.model.login.AppPassword.Access;
+import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
+import io.culver.proto.mailbox.v1.ListAppPasswordsRequest;
+import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.CredentialsClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.AuthClient;
 import io.culver.standalone.server.CulverServer;
@@ -23,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -64,15 +62,23 @@ class MixedSendersIT {
             assertTrue(postfix.find("senders", ACCOUNT).startsWith("TEMP "));
             assertEquals("action=DUNNO", postfix.policy(ACCOUNT, "0"));
 
-            var credentials = new CredentialsClient(administration);
-            var terms =
-                    new AppPassword.Terms("printer", Optional.empty(), List.of(), Access.SEND_ONLY);
+            var calls = LoginAdministrationGrpc.newBlockingStub(administration.channel());
+            var request =
+                    AddAppPasswordRequest.newBuilder()
+                            .setLogin(ACCOUNT)
+                            .setName("printer")
+                            .setSendOnly(true)
+                            .build();
             var refusal =
                     assertThrows(
                             StatusRuntimeException.class,
-                            () -> credentials.addAppPassword(new LoginName(ACCOUNT), terms));
+                            () -> calls.addRestrictedAppPassword(request));
             assertEquals(Status.Code.UNIMPLEMENTED, refusal.getStatus().getCode());
-            assertEquals(List.of(), credentials.appPasswords(new LoginName(ACCOUNT)));
+            assertEquals(
+                    List.of(),
+                    calls.listAppPasswords(
+                                    ListAppPasswordsRequest.newBuilder().setLogin(ACCOUNT).build())
+                            .getPasswordsList());
         }
     }
 

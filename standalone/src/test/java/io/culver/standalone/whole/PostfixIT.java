@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.ScriptText;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.sieve.ActivateScript;
+import io.culver.operations.sieve.PutScript;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.ScriptsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
@@ -16,7 +19,6 @@ import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -99,11 +101,11 @@ class PostfixIT {
 
     private void activate(String script) {
         try (var client = AdministrationClient.open(folder.resolve("culver"))) {
-            var scripts =
-                    new ScriptsClient(client, new SecureRandom(), new LoginName("ada@example.org"));
+            var operations = new OperationsClient(client.channel());
+            var ada = new LoginName("ada@example.org");
             var name = new ScriptName("main");
-            scripts.change(scripts.scripts().put(name, script));
-            scripts.change(scripts.scripts().activate(name));
+            operations.run(new PutScript(ada, name, new ScriptText(script)));
+            operations.run(new ActivateScript(ada, name));
         }
     }
 

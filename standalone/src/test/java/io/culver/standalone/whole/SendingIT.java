@@ -13,8 +13,10 @@ import io.culver.imap.ImapFrontend;
 import io.culver.model.LoginName;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.AppPassword.Access;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.login.AddAppPassword;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.CredentialsClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ScramClient;
 import io.culver.testkit.net.LmtpClient;
@@ -154,7 +156,10 @@ class SendingIT {
     private String appPassword(Access access) {
         try (var client = AdministrationClient.open(page.data())) {
             var terms = new AppPassword.Terms(access.name(), Optional.empty(), List.of(), access);
-            return new CredentialsClient(client).addAppPassword(new LoginName(ADA), terms);
+            return TextForms.format(
+                    new OperationsClient(client.channel())
+                            .run(AddAppPassword.of(new LoginName(ADA), terms))
+                            .password());
         }
     }
 

@@ -1,0 +1,73 @@
+package io.culver.operations.login;
+
+import io.culver.accounts.credential.OneTimeCode;
+import io.culver.accounts.credential.SecondFactors;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.account.Switch;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.TextForms;
+import java.util.Optional;
+
+/** For administrators: it holds at once. Users take {@link BeginSecondFactor}. */
+@Description(
+        name = "account second-factor",
+        right = Right.ACCOUNTS,
+        text = {
+            "Sets whether the account's password alone is enough to log in.",
+            "If it is not, mail programs need app passwords or access tokens."
+        })
+public record SetSecondFactor(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "on|off", text = "Whether the password alone is refused.") Switch state,
+        @Argument(
+                        option = "--codes",
+                        text =
+                                "Also accepts the password with a one-time code of six digits behind it. Prints the otpauth URI for the user's authenticator app.")
+                boolean codes)
+        implements Operation<SetSecondFactor.Result> {
+
+    /** With codes, the URI for an authenticator app. Each call makes a new one. */
+    public record Result(Optional<Secret> uri) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("set-second-factor").withAccount(account);
+    }
+
+    @Override
+    public Result run(Services on) {
+        AccountId id = on.accounts().find(account);
+        SecondFactors factors = on.get(SecondFactors.class);
+        if (state == Switch.OFF) {
+            factors.remove(id);
+        } else if (codes) {
+            return new Result(
+                    Optional.of(
+                            Secret.of(
+                                    OneTimeCode.uri(account, factors.requireWithCodes(id))
+                                            .toString())));
+        } else {
+            factors.require(id);
+        }
+        return new Result(Optional.empty());
+    }
+
+    @Override
+    public void print(Result result, Output out) {
+        if (result.uri().isPresent()) {
+            out.line("%s", TextForms.format(result.uri().get()));
+        } else {
+            out.line(
+                    "password of %s %s",
+                    account, state == Switch.ON ? "needs a second factor" : "is enough");
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.culver.operations.login;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Network;
+import io.culver.operations.access.Access;
+import io.culver.operations.api.Scoped;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.TextValue;
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Whose wrong passwords are counted: a login name, or a client's address or network. */
+public record UserOrAddress(String value) implements TextValue, Scoped {
+    private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|[0-9a-fA-F:.]*:.*");
+
+    public UserOrAddress {
+        var _ = counted(value);
+    }
+
+    /** The login name in a text; empty if that is an address, or empty. */
+    static Optional<LoginName> userIn(String text) {
+        boolean isAddress = text.indexOf('/') >= 0 || ADDRESS.matcher(text).matches();
+        return isAddress || text.isEmpty() ? Optional.empty() : Optional.of(new LoginName(text));
+    }
+
+    /** The name under which the wrong passwords are counted. */
+    String counted() {
+        return counted(value);
+    }
+
+    private static String counted(String text) {
+        return userIn(text)
+                .map(it -> it.unicode().value())
+                .orElseGet(() ->
+                        (text.indexOf('/') >= 0
+                                        ? Network.parse(text)
+                                        : Network.ofSite(InetAddress.ofLiteral(text)))
+                                .toString());
+    }
+
+    /** An address guesses in all domains. */
+    @Override
+    public void requireVisible(Services on) {
+        Optional<LoginName> user = userIn(value);
+        if (user.isPresent()) {
+            on.get(Access.class).requireAccount(on.caller(), user.get(), true);
+        } else if (!on.caller().hasAllDomains()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "releasing an address needs the rights for all domains");
+        }
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

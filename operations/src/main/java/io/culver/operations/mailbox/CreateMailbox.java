@@ -1,0 +1,47 @@
+package io.culver.operations.mailbox;
+
+import io.culver.mailbox.domain.Request;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Fails as {@link Request.CreateMailbox} does. A new mailbox is shared like its parent, so this
+ * needs the right to share.
+ */
+@Description(
+        name = "mailbox create",
+        right = Right.ACCOUNTS,
+        users = true,
+        text = "Creates a mailbox and its missing parents, and subscribes to it.")
+public record CreateMailbox(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "MAILBOX", text = "Its name, with / between levels.") MailboxName mailbox)
+        implements Operation<Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("create-mailbox").withAccount(account);
+    }
+
+    @Override
+    public Done run(Services on) {
+        var mailboxes = new Mailboxes(on, account);
+        mailboxes.change(new Request.CreateMailbox(mailbox, Optional.empty()));
+        mailboxes.changeSubscriptions(List.of(new Request.Subscribe(mailbox)));
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("mailbox %s created", mailbox);
+    }
+}

@@ -1,0 +1,47 @@
+package io.culver.operations.sieve;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.api.Argument;
+import io.culver.operations.api.Audit;
+import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Output;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Fails with {@code NO_SUCH_TARGET}, or as {@link SimpleFilters} does. */
+@Description(name = "filter remove", right = Right.CONTENT, users = true, text = "Removes a rule.")
+public record RemoveRule(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "ID", text = "As filter list shows it.") String id)
+        implements Operation<Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("remove-filter").withAccount(account);
+    }
+
+    @Override
+    public Done run(Services on) {
+        new StoredScripts(on, account)
+                .change(stored -> {
+                    var filters = new SimpleFilters(stored);
+                    List<Rule> rules = new ArrayList<>(filters.requireRules().rules());
+                    if (!rules.removeIf(it -> it.id().equals(id))) {
+                        throw new MailException(
+                                MailError.NO_SUCH_TARGET, "the account has no rule with this id");
+                    }
+                    return filters.with(rules, false);
+                });
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("rule %s removed", id);
+    }
+}
