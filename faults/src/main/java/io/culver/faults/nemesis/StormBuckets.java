@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.objects.MoveObjects;
 import io.culver.operations.objects.ShowObjects;
+import io.culver.operations.upkeep.VerifyAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -107,12 +109,14 @@ final class StormBuckets implements AutoCloseable {
         operations.follow(new MoveObjects(List.of()), _ -> {});
         List<String> differences = new ArrayList<>();
         for (int user = 0; user < users; user++) {
-            var _ =
-                    administration.verify(
-                            new LoginName(StormSetting.user(user)),
-                            true,
-                            _ -> {},
-                            differences::add);
+            operations
+                    .run(
+                            new VerifyAccounts(
+                                    Optional.of(new LoginName(StormSetting.user(user))),
+                                    false,
+                                    true))
+                    .examples()
+                    .forEach(it -> differences.add(it.text()));
         }
         if (!differences.isEmpty()) {
             throw new IOException("mail is lost or wrong: " + differences);

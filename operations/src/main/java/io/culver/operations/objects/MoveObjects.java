@@ -20,6 +20,7 @@ import java.util.function.Consumer;
 @Description(
         name = "objects move",
         right = Right.SYSTEM,
+        task = true,
         reportsProgress = true,
         text = {
             "Moves all mail that is older than culver.objects.after to the bucket now, and waits until nothing is left.",

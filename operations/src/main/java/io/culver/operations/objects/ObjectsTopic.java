@@ -7,6 +7,7 @@ import io.culver.operations.api.OperationType;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.Topic;
 import java.util.List;
+import java.util.Map;
 
 /** Old mail in object storage. */
 public final class ObjectsTopic implements Topic {
@@ -17,6 +18,12 @@ public final class ObjectsTopic implements Topic {
                 new OperationType(MoveObjects.class),
                 new OperationType(ReturnObjects.class),
                 new OperationType(ShowObjects.class));
+    }
+
+    @Override
+    public Map<String, String> groups() {
+        return Map.of(
+                "objects", "Moves old mail to object storage and back, and shows where it is.");
     }
 
     /** Fails with {@code CANNOT} if the node has no bucket. */

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 @Description(
         name = "objects return",
         right = Right.SYSTEM,
+        task = true,
         reportsProgress = true,
         text = {
             "Brings all mail back from the bucket into the store, which needs room for it.",

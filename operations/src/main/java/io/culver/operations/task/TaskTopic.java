@@ -1,13 +1,42 @@
 package io.culver.operations.task;
 
+import io.culver.accounts.store.Registry;
+import io.culver.operations.api.Caller;
 import io.culver.operations.api.OperationType;
+import io.culver.operations.api.Parts;
+import io.culver.operations.api.Services;
 import io.culver.operations.api.Topic;
 import java.util.List;
+import java.util.Map;
 
-/** Long work, which has a number. */
+/** Long work with a number. */
 public final class TaskTopic implements Topic {
     @Override
     public List<OperationType> operations() {
-        return List.of();
+        return List.of(
+                new OperationType(AwaitTask.class),
+                new OperationType(CancelTask.class),
+                new OperationType(ListTasks.class),
+                new OperationType(ShowTask.class));
+    }
+
+    @Override
+    public Map<String, String> groups() {
+        return Map.of(
+                "task", "Lists, shows, awaits and cancels long work that runs in the background.");
+    }
+
+    @Override
+    public void addTo(Parts parts) {
+        TaskRows rows = parts.add(new TaskRows(parts.get(Registry.class)));
+        var ends = new TaskEnds(rows, parts);
+        TaskRunner runner =
+                parts.add(new TaskRunner(rows, ends, new Services(parts, Caller.OPERATOR)));
+        parts.add(new Tasks(rows, ends, runner));
+    }
+
+    @Override
+    public void start(Services on) {
+        on.get(TaskRunner.class).start();
     }
 }

@@ -1,4 +1,4 @@
-/** Verification, and search indexes. */
+/** Verifies accounts, and shows, rebuilds and verifies their search indexes. */
 @NullMarked
 package io.culver.operations.upkeep;
 

@@ -6,6 +6,7 @@ import io.culver.operations.objects.AdoptBuckets;
 import io.culver.operations.objects.MoveObjects;
 import io.culver.operations.objects.ReturnObjects;
 import io.culver.operations.objects.ShowObjects;
+import io.culver.operations.upkeep.VerifyAccounts;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Login;
 import io.culver.perf.day.People;
@@ -21,10 +22,10 @@ import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
@@ -88,15 +89,21 @@ final class ObjectsCase {
             findings.note("download of one mailbox afterwards, messages/s", download());
             measureDisks();
             trial.step("reading all mail");
-            List<String> differences = new ArrayList<>();
-            Accounts.logins(accounts).stream()
-                    .limit(Math.max(1, accounts / 10))
-                    .forEach(it ->
-                            administration.verify(
-                                    new LoginName(it), true, _ -> {}, differences::add));
+            long differences =
+                    Accounts.logins(accounts).stream()
+                            .limit(Math.max(1, accounts / 10))
+                            .mapToLong(it ->
+                                    new OperationsClient(administration.channel())
+                                            .run(
+                                                    new VerifyAccounts(
+                                                            Optional.of(new LoginName(it)),
+                                                            false,
+                                                            true))
+                                            .differences())
+                            .sum();
             findings.none(
                     "messages in a tenth of the accounts that differ from their SHA-256",
-                    differences.size());
+                    differences);
         }
     }
 

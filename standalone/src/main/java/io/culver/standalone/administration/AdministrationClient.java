@@ -32,8 +32,6 @@ import io.culver.proto.mailbox.v1.RenewUidValidityRequest;
 import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.proto.mailbox.v1.SetQuotaRequest;
 import io.culver.proto.mailbox.v1.SetRetentionRequest;
-import io.culver.proto.mailbox.v1.VerifyAccountRequest;
-import io.culver.proto.mailbox.v1.VerifyAccountResponse;
 import io.culver.standalone.administration.netty.LocalConnection;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.Channel;
@@ -49,7 +47,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * A connection to the running service, authenticated by its token. Methods that need an existing
@@ -260,46 +257,6 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
                 response.hasQuota()
                         ? Optional.of(QuotaCodec.decode(response.getQuota()))
                         : Optional.empty());
-    }
-
-    /** How much of an account a verification has read. */
-    public record VerifiedMail(long entries, long messages) {}
-
-    /**
-     * Makes the service read everything that it stores of an account, and compare it with the
-     * account's log.
-     *
-     * @param withContent also reads the contents of all messages
-     * @param onProgress called repeatedly
-     * @param onDifference called with a line of text for each difference
-     */
-    public VerificationResult<VerifiedMail> verify(
-            LoginName login,
-            boolean withContent,
-            Consumer<VerifiedMail> onProgress,
-            Consumer<String> onDifference) {
-        var request =
-                VerifyAccountRequest.newBuilder()
-                        .setLogin(login.value())
-                        .setContent(withContent)
-                        .build();
-        return VerificationResult.collect(
-                AdministrationGrpc.newBlockingV2Stub(channel).verifyAccount(request),
-                ServiceCalls.SILENCE,
-                new VerifiedMail(0, 0),
-                AdministrationClient::progress,
-                VerifyAccountResponse::getDifference,
-                onProgress,
-                onDifference);
-    }
-
-    private static Optional<VerifiedMail> progress(VerifyAccountResponse response) {
-        return response.hasProgress()
-                ? Optional.of(
-                        new VerifiedMail(
-                                response.getProgress().getEntries(),
-                                response.getProgress().getMessages()))
-                : Optional.empty();
     }
 
     /**

@@ -63,6 +63,7 @@ final class OperationCommand implements Callable<Integer>, Output {
     private final PasswordOption password = new PasswordOption();
 
     private Optional<ProgressBar> bar = Optional.empty();
+    private Optional<ProgressLines> lines = Optional.empty();
     private int exitCode = CommandLine.ExitCode.OK;
 
     private OperationCommand(OperationType type, String word) {
@@ -97,6 +98,9 @@ final class OperationCommand implements Callable<Integer>, Output {
                             .description(
                                     "Also shows storage in MiB, GiB and the like, as on a terminal.")
                             .build());
+        }
+        if (type.description().task()) {
+            spec.add(OptionSpec.builder(Background.OPTION).description(Background.HELP).build());
         }
         if (type.name().equals(word)) { // others inherit --data from the command above them
             spec.addMixin("service", CommandSpec.forAnnotatedObject(new RunningService()));
@@ -162,6 +166,10 @@ final class OperationCommand implements Callable<Integer>, Output {
             }
             var client = new OperationsClient(connection.channel());
             List<StoredFile> files = new ArrayList<>();
+            if (Background.isGiven(spec)) { // a task deletes its files itself
+                operations(path -> upload(client, path, files)).forEach(it -> Background.start(client, it, spec));
+                return exitCode;
+            }
             try {
                 operations(path -> upload(client, path, files)).forEach(it -> run(client, it));
             } finally {
@@ -322,6 +330,17 @@ final class OperationCommand implements Callable<Integer>, Output {
     public boolean hasUnits() {
         return Boolean.TRUE.equals(spec.findOption("--units").getValue())
                 || Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    }
+
+    @Override
+    public void progress(String text) {
+        lines = lines.or(() -> Optional.of(new ProgressLines(spec.commandLine().getErr())));
+        lines.orElseThrow().print(text);
+    }
+
+    @Override
+    public void fails() {
+        exitCode = CommandLine.ExitCode.SOFTWARE;
     }
 
     @Override

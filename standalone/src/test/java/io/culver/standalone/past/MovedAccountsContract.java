@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.upkeep.VerifyAccounts;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
@@ -17,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -72,7 +75,10 @@ abstract class MovedAccountsContract {
     private static List<String> differences(AdministrationClient administration) {
         List<String> differences = new ArrayList<>();
         for (String login : PastMail.LOGINS) {
-            var _ = administration.verify(new LoginName(login), true, _ -> {}, differences::add);
+            new OperationsClient(administration.channel())
+                    .run(new VerifyAccounts(Optional.of(new LoginName(login)), false, true))
+                    .examples()
+                    .forEach(it -> differences.add(it.text()));
         }
         return differences;
     }

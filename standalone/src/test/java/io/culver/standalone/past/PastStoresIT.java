@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.upkeep.VerifyAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -159,9 +162,10 @@ class PastStoresIT {
             List<String> differences = new ArrayList<>();
             for (String login : PastMail.LOGINS) {
                 appendTo(login);
-                var _ =
-                        administration.verify(
-                                new LoginName(login), true, _ -> {}, differences::add);
+                new OperationsClient(administration.channel())
+                        .run(new VerifyAccounts(Optional.of(new LoginName(login)), false, true))
+                        .examples()
+                        .forEach(it -> differences.add(it.text()));
             }
             assertEquals(List.of(), differences);
         }

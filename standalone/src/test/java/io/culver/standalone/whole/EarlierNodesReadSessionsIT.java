@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.proto.Responses;
+import io.culver.proto.client.ServiceCalls;
+import io.culver.proto.mailbox.v1.AdministrationGrpc;
+import io.culver.proto.mailbox.v1.VerifyAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.EarlierVersion;
@@ -97,7 +101,16 @@ class EarlierNodesReadSessionsIT {
 
     private static List<String> differences(AdministrationClient administration) {
         List<String> differences = new ArrayList<>();
-        var _ = administration.verify(ALICE, true, _ -> {}, differences::add);
+        var request = VerifyAccountRequest.newBuilder().setLogin(ALICE.value()).setContent(true);
+        Responses.takeAll(
+                AdministrationGrpc.newBlockingV2Stub(administration.channel())
+                        .verifyAccount(request.build()),
+                ServiceCalls.SILENCE,
+                it -> {
+                    if (!it.hasProgress()) {
+                        differences.add(it.getDifference());
+                    }
+                });
         return differences;
     }
 }

@@ -1,0 +1,129 @@
+package io.culver.operations.task;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.operations.api.Catalog;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.RawJson;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.RecordWriter;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.StoredFiles;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
+import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The arguments of a task: as they are compared, kept after the end, and shown. */
+final class TaskArguments {
+    private static final Secret NO_SECRET = Secret.of("(erased)");
+    private static final StoredFile NO_FILE = new StoredFile("0".repeat(64));
+    private static final int HASH_OCTETS = 15;
+
+    private TaskArguments() {}
+
+    /** Fails with {@code INVALID} if a later version has written them. */
+    static Operation<?> read(Catalog catalog, TaskRow.Work work) {
+        OperationType type =
+                catalog.named(work.operation())
+                        .orElseThrow(() ->
+                                new MailException(
+                                        MailError.INVALID,
+                                        "unknown operation: " + work.operation()));
+        return RecordJson.readArguments(type, work.arguments().text());
+    }
+
+    static Optional<Operation<?>> tryToRead(Catalog catalog, TaskRow.Work work) {
+        try {
+            return Optional.of(read(catalog, work));
+        } catch (MailException _) {
+            return Optional.empty();
+        }
+    }
+
+    /** The same operation with placeholders for secrets and for the keys of files. */
+    static RawJson erased(Operation<?> operation) {
+        return write(
+                operation,
+                it ->
+                        Optional.of(
+                                it instanceof Secret
+                                        ? NO_SECRET
+                                        : it instanceof StoredFile ? NO_FILE : it));
+    }
+
+    /** Without them. */
+    static RawJson shown(Operation<?> operation) {
+        return write(
+                operation,
+                it ->
+                        Optional.of(it)
+                                .filter(_ -> !(it instanceof Secret || it instanceof StoredFile)));
+    }
+
+    static List<StoredFile> files(Operation<?> operation) {
+        List<StoredFile> files = new ArrayList<>();
+        var _ =
+                write(
+                        operation,
+                        it -> {
+                            if (it instanceof StoredFile file) {
+                                files.add(file);
+                            }
+                            return Optional.of(it);
+                        });
+        return files;
+    }
+
+    /** Files count by their contents: a call that is repeated uploads its file again. */
+    static String digest(Operation<?> operation, StoredFiles files) {
+        return hash(
+                write(
+                                operation,
+                                it ->
+                                        Optional.of(
+                                                it instanceof StoredFile file
+                                                        ? hash(files.open(file))
+                                                        : it))
+                        .text());
+    }
+
+    private static RawJson write(
+            Operation<?> operation, Function<Object, Optional<Object>> values) {
+        return new RawJson(
+                RecordWriter.ofResults((_, value) -> values.apply(value)).write(operation));
+    }
+
+    static String hash(String text) {
+        return hash(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    private static String hash(InputStream octets) {
+        try (var in = new DigestInputStream(octets, MessageDigest.getInstance("SHA-256"))) {
+            var _ = in.transferTo(OutputStream.nullOutputStream());
+            return Base64.getEncoder()
+                    .encodeToString(Arrays.copyOf(in.getMessageDigest().digest(), HASH_OCTETS));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+
+    static boolean fits(RawJson json, int octets) {
+        return json.text().getBytes(StandardCharsets.UTF_8).length <= octets;
+    }
+}

@@ -1,0 +1,131 @@
+package io.culver.operations.task;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.operations.api.Caller;
+import io.culver.operations.api.RawJson;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * A task as it is stored.
+ *
+ * @param work what was asked for
+ * @param claim the number of the latest claim; only its holder may store progress
+ * @param crashes how often its node vanished
+ */
+public record TaskRow(
+        long number,
+        Work work,
+        TaskState state,
+        int claim,
+        int crashes,
+        boolean cancelRequested,
+        Progress progress,
+        Optional<Instant> ended,
+        Optional<Failure> failure) {
+
+    /**
+     * An operation and its caller.
+     *
+     * @param arguments with secrets until the task ends
+     * @param caller the {@link Caller#key}
+     */
+    public record Work(
+            String operation,
+            RawJson arguments,
+            String caller,
+            Optional<LoginName> callerName,
+            Instant created) {
+        Work with(RawJson other) {
+            return new Work(operation, other, caller, callerName, created);
+        }
+    }
+
+    /**
+     * How far it is.
+     *
+     * @param result the latest progress, and in the end the result
+     * @param point see {@link Continuation#keep}
+     */
+    public record Progress(
+            Optional<RawJson> result, Optional<Measurable.Share> share, Optional<RawJson> point) {
+        static final Progress NONE =
+                new Progress(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Why it failed. Without an error, it was a fault of Culver. */
+    public record Failure(Optional<MailError> error, String reason) {
+        static Failure of(MailError error, String reason) {
+            return new Failure(Optional.of(error), Excerpts.of(reason, TaskLimits.REASON_LENGTH));
+        }
+    }
+
+    static TaskRow waiting(long number, Work work) {
+        return new TaskRow(
+                number,
+                work,
+                TaskState.WAITING,
+                0,
+                0,
+                false,
+                Progress.NONE,
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    boolean isHeldBy(int other) {
+        return state == TaskState.RUNNING && claim == other;
+    }
+
+    TaskRow claimed(int next) {
+        int count = crashes + (state == TaskState.RUNNING ? 1 : 0);
+        return new TaskRow(
+                number,
+                work,
+                TaskState.RUNNING,
+                next,
+                count,
+                cancelRequested,
+                progress,
+                ended,
+                failure);
+    }
+
+    TaskRow released() {
+        return new TaskRow(
+                number,
+                work,
+                TaskState.WAITING,
+                claim,
+                crashes,
+                cancelRequested,
+                progress,
+                ended,
+                failure);
+    }
+
+    TaskRow toBeCancelled() {
+        return new TaskRow(number, work, state, claim, crashes, true, progress, ended, failure);
+    }
+
+    TaskRow with(Progress next) {
+        return new TaskRow(
+                number, work, state, claim, crashes, cancelRequested, next, ended, failure);
+    }
+
+    /** Drops the resume point, and replaces the arguments. */
+    TaskRow ended(TaskState last, Instant time, Optional<Failure> why, RawJson erased) {
+        var rest = new Progress(progress.result(), progress.share(), Optional.empty());
+        return new TaskRow(
+                number,
+                work.with(erased),
+                last,
+                claim,
+                crashes,
+                cancelRequested,
+                rest,
+                Optional.of(time),
+                why);
+    }
+}

@@ -1,0 +1,119 @@
+package io.culver.operations.task;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.api.Caller;
+import io.culver.operations.api.Field;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.RawJson;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.Right;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.StoredFiles;
+import io.culver.operations.api.TaskStarter;
+import io.grpc.Context;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Starts, cancels and awaits tasks. Any node can do so for any task. */
+final class Tasks implements TaskStarter {
+    private static final Duration FIRST_LOOK = Duration.ofMillis(10);
+    private static final Duration LONGEST_LOOK = Duration.ofSeconds(1);
+
+    /** Of a start that finds the same work just ending. */
+    private static final int ATTEMPTS = 5;
+
+    private final TaskRows rows;
+    private final TaskEnds ends;
+    private final TaskRunner runner;
+
+    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner) {
+        this.rows = rows;
+        this.ends = ends;
+        this.runner = runner;
+    }
+
+    /**
+     * The queue comes first. If this node dies before it writes the row, a repeated call writes it.
+     */
+    @Override
+    public long start(Operation<?> operation, Services on) {
+        Caller caller = on.caller();
+        StoredFiles files = on.get(StoredFiles.class);
+        var work =
+                new TaskRow.Work(
+                        OperationType.of(operation).name(),
+                        new RawJson(RecordJson.write(operation)),
+                        caller.key(),
+                        caller.name(),
+                        on.get(Clock.class).instant());
+        if (!TaskArguments.fits(work.arguments(), TaskLimits.ARGUMENT_OCTETS)) {
+            throw new MailException(
+                    MailError.TOO_BIG,
+                    "the arguments of a task may have " + TaskLimits.ARGUMENT_OCTETS + " octets");
+        }
+        var request =
+                new TaskQueue.Request(
+                        work.operation(),
+                        TaskArguments.hash(caller.key()),
+                        !caller.isAdministrator(),
+                        isBulk(operation),
+                        TaskArguments.digest(operation, files));
+        for (int i = 0; i < ATTEMPTS; i++) {
+            long number =
+                    rows.changeQueue(it -> it.with(request)).find(request).orElseThrow().number();
+            TaskRow row = rows.addIfAbsent(TaskRow.waiting(number, work));
+            if (!row.state().hasEnded()) {
+                List<StoredFile> needed = ends.uploads(row);
+                TaskArguments.files(operation).stream()
+                        .filter(it -> !needed.contains(it))
+                        .forEach(files::delete);
+                runner.wake();
+                return number;
+            }
+            ends.dequeue(number);
+        }
+        throw new MailException(MailError.UNAVAILABLE, "too many changes at once: try again");
+    }
+
+    /** Imports, and work on all accounts, must not keep a user's restore waiting. */
+    private static boolean isBulk(Operation<?> operation) {
+        Right right = OperationType.of(operation).description().right();
+        return right == Right.CONTENT
+                || right == Right.SYSTEM
+                || Field.valuesOf(operation, "account").isEmpty();
+    }
+
+    /** A task that runs ends at its next step. One that has ended stays as it is. */
+    TaskRow cancel(TaskRow row) {
+        Optional<TaskRow> after =
+                ends.change(
+                        row,
+                        it ->
+                                it.state() == TaskState.WAITING
+                                        ? ends.ended(it, TaskState.CANCELLED, Optional.empty())
+                                        : it.toBeCancelled());
+        runner.wake();
+        return after.orElse(row);
+    }
+
+    /** Returns the task when it has ended, the time is over, or the caller is gone. */
+    TaskRow await(TaskRow row, Duration time) {
+        long end = System.nanoTime() + time.toNanos();
+        long pause = FIRST_LOOK.toNanos();
+        TaskRow latest = row;
+        while (!latest.state().hasEnded()
+                && end - System.nanoTime() > 0
+                && !Context.current().isCancelled()) {
+            LockSupport.parkNanos(Math.min(pause, end - System.nanoTime()));
+            pause = Math.min(pause + pause / 2, LONGEST_LOOK.toNanos());
+            latest = rows.find(row.number()).orElse(latest);
+        }
+        return latest;
+    }
+}

@@ -1,0 +1,102 @@
+package io.culver.operations.task;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.access.Access;
+import io.culver.operations.api.Caller;
+import io.culver.operations.api.Catalog;
+import io.culver.operations.api.Field;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.RawJson;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.Services;
+import java.util.Optional;
+
+/**
+ * The tasks that a caller sees: their own, and for an administrator those whose operation {@link
+ * Access} would let them start.
+ */
+record VisibleTasks(Services on) {
+    static final String NUMBER = "The task's number.";
+
+    /** Fails with {@code INVALID}, whether the task is missing or hidden. */
+    TaskRow require(long number) {
+        return on.get(TaskRows.class)
+                .find(number)
+                .filter(this::has)
+                .orElseThrow(() -> new MailException(MailError.INVALID, "no such task: " + number));
+    }
+
+    boolean has(TaskRow row) {
+        Caller caller = on.caller();
+        return caller.isOperator()
+                || row.work().caller().equals(caller.key())
+                || (caller.isAdministrator() && allowed(row).isPresent());
+    }
+
+    /** The task's operation, if the caller may run it. */
+    private Optional<Operation<?>> allowed(TaskRow row) {
+        try {
+            Operation<?> operation = TaskArguments.read(on.get(Catalog.class), row.work());
+            on.get(Access.class).check(operation, on);
+            return Optional.of(operation);
+        } catch (MailException e) {
+            if (e.error() == MailError.UNAVAILABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Callers who have lost the right see the state of their task, but no longer its result. */
+    Task whole(TaskRow row) {
+        Optional<Operation<?>> operation = allowed(row);
+        return view(
+                row,
+                operation.map(TaskArguments::shown),
+                operation.flatMap(it -> row.progress().result().map(json -> shown(it, json))));
+    }
+
+    private RawJson shown(Operation<?> operation, RawJson result) {
+        return new RawJson(
+                on.get(Access.class)
+                        .shown(
+                                operation,
+                                RecordJson.readResult(
+                                        OperationType.resultOf(operation), result.text()),
+                                on));
+    }
+
+    Task brief(TaskRow row) {
+        return view(row, Optional.empty(), Optional.empty());
+    }
+
+    private Task view(TaskRow row, Optional<RawJson> arguments, Optional<RawJson> result) {
+        TaskRow.Work work = row.work();
+        Optional<LoginName> account =
+                TaskArguments.tryToRead(on.get(Catalog.class), work).stream()
+                        .<Object>flatMap(it -> Field.valuesOf(it, "account").stream())
+                        .filter(LoginName.class::isInstance)
+                        .map(LoginName.class::cast)
+                        .findFirst();
+        Measurable.Share share = row.progress().share().orElse(new Measurable.Share(0, 0));
+        return new Task(
+                row.number(),
+                work.operation(),
+                account,
+                work.callerName(),
+                row.state(),
+                row.cancelRequested(),
+                work.created(),
+                row.ended(),
+                Math.max(0, row.claim() - 1),
+                share.done(),
+                share.total(),
+                row.failure().flatMap(TaskRow.Failure::error),
+                row.failure().map(TaskRow.Failure::reason),
+                arguments,
+                result);
+    }
+}

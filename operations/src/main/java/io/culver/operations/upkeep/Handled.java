@@ -1,0 +1,87 @@
+package io.culver.operations.upkeep;
+
+import io.culver.model.LoginName;
+import io.culver.operations.api.Services;
+import io.culver.operations.task.Continuation;
+import io.culver.operations.task.Measurable;
+import io.culver.operations.task.Relay;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * The progress and the result of work on the messages of accounts. The sums are those of the
+ * finished accounts.
+ *
+ * @param finished the last account that is finished
+ * @param latest the news of the account that is being worked on
+ */
+public record Handled(
+        long accounts, long messages, Optional<LoginName> finished, Optional<Step> latest)
+        implements Measurable {
+    private static final Handled NOTHING = new Handled(0, 0, Optional.empty(), Optional.empty());
+
+    /**
+     * How far one account is.
+     *
+     * @param total of its messages; 0 if that is unknown
+     */
+    public record Step(LoginName account, long messages, long total, boolean isDone) {}
+
+    /** Works on one account, and reports how many of how many messages are done. */
+    public interface Work {
+        void run(LoginName account, BiConsumer<Long, Long> progress);
+    }
+
+    /**
+     * Runs the work on another thread, as {@link Relay} does. A task resumes after {@link
+     * #finished}.
+     */
+    public static Handled each(
+            ChosenAccounts chosen, Services on, Consumer<Handled> progress, Work work) {
+        Handled earlier = Continuation.of(on).lastProgress(Handled.class).orElse(NOTHING);
+        return Relay.run(
+                earlier,
+                progress,
+                report -> {
+                    var now = new AtomicReference<>(earlier);
+                    chosen.forEach(
+                            on,
+                            earlier.finished(),
+                            name -> {
+                                now.set(now.get().at(new Step(name, 0, 0, false)));
+                                work.run(
+                                        name,
+                                        (done, total) ->
+                                                report.accept(
+                                                        now.updateAndGet(it ->
+                                                                it.at(
+                                                                        new Step(
+                                                                                name, done, total,
+                                                                                false)))));
+                                report.accept(now.updateAndGet(Handled::finish));
+                            });
+                    return now.get();
+                });
+    }
+
+    private Handled at(Step step) {
+        return new Handled(accounts, messages, finished, Optional.of(step));
+    }
+
+    private Handled finish() {
+        Step last = latest.orElseThrow();
+        return new Handled(
+                accounts + 1,
+                messages + last.messages(),
+                Optional.of(last.account()),
+                Optional.of(new Step(last.account(), last.messages(), last.total(), true)));
+    }
+
+    /** Of the latest account. */
+    @Override
+    public Share share() {
+        return latest.map(it -> new Share(it.messages(), it.total())).orElse(new Share(0, 0));
+    }
+}
