@@ -42,6 +42,11 @@ public final class AdministrationToken {
         return new AdministrationToken(Secret.of(text));
     }
 
+    /** The token of another service. */
+    public static AdministrationToken of(Secret token) {
+        return new AdministrationToken(token);
+    }
+
     /** Reads the token of the running service. */
     public static AdministrationToken read(Path file) throws IOException {
         return new AdministrationToken(Secret.of(Files.readString(file).strip()));

@@ -9,8 +9,7 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
-import io.culver.operations.api.Surroundings;
-import io.culver.transfer.migration.Migrations;
+import io.culver.operations.transfer.StoredSources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -45,7 +44,7 @@ public record DeleteAccount(
             on.accounts().deletion().delete(account);
         }
         try {
-            Migrations.deleteRecords(on.get(Surroundings.class).data().resolve("migration"), id);
+            new StoredSources(on).delete(id);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -29,7 +29,9 @@ public interface Operation<R extends Record> {
         return OperationType.of(this).description().task();
     }
 
-    /** What the command of a {@link Paged} operation runs with {@code --json}, if that shows more. */
+    /**
+     * What the command of a {@link Paged} operation runs with {@code --json}, if that shows more.
+     */
     default Operation<R> forJson() {
         return this;
     }

@@ -27,9 +27,6 @@ public interface Output {
     /** As {@link #note}, but at most one line in five seconds, and none if the work is quick. */
     void progress(String text);
 
-    /** Makes the exit code 1, for a failure that a line of the result has named. */
-    void fails();
-
     /** Whether sizes are also shown in MiB and the like. See {@link Description#units}. */
     boolean hasUnits();
 

@@ -1,22 +1,19 @@
 package io.culver.operations.task;
 
-import java.util.stream.Stream;
-import java.util.List;
-import io.culver.operations.api.Field;
-import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Origin;
 import io.culver.operations.access.Access;
 import io.culver.operations.access.Callers;
 import io.culver.operations.api.Caller;
 import io.culver.operations.api.Catalog;
+import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.RawJson;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.Services;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
@@ -24,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,8 +50,7 @@ final class Run implements Continuation {
     private final CountDownLatch over = new CountDownLatch(1);
 
     /** Cancels the calls that the operation is waiting for. */
-    private final Context.CancellableContext calls =
-            Context.ROOT.withCancellation();
+    private final Context.CancellableContext calls = Context.ROOT.withCancellation();
 
     /** Null before the first progress of this run. */
     private volatile @Nullable Record latest;
@@ -177,11 +174,11 @@ final class Run implements Continuation {
         Services on = services.as(caller).with(this);
         on.get(Access.class).check(operation, on);
         latest = on.onBehalf(() -> operation.run(on, this::report));
- }
+    }
 
- private void report(Record progress) {
- latest = progress;
- requireRunning();
+    private void report(Record progress) {
+        latest = progress;
+        requireRunning();
     }
 
     private void requireRunning() {
@@ -227,8 +224,15 @@ final class Run implements Continuation {
         if (result instanceof Measurable it) {
             return Optional.of(it.share());
         }
-        List<Long> counts = Stream.of("done", "total").<Object>flatMap(it -> Field.valuesOf(result, it).stream()).filter(Number.class::isInstance).map(it -> ((Number) it).longValue()).toList();
-        return counts.size() == 2 ? Optional.of(new Measurable.Share(counts.getFirst(), counts.getLast())) : Optional.empty();
+        List<Long> counts =
+                Stream.of("done", "total")
+                        .<Object>flatMap(it -> Field.valuesOf(result, it).stream())
+                        .filter(Number.class::isInstance)
+                        .map(it -> ((Number) it).longValue())
+                        .toList();
+        return counts.size() == 2
+                ? Optional.of(new Measurable.Share(counts.getFirst(), counts.getLast()))
+                : Optional.empty();
     }
 
     private static Optional<RawJson> json(Record result) {

@@ -6,6 +6,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.RawJson;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.RecordWriter;
+import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -42,6 +43,14 @@ public record Task(
     /** The result as the operation's own record. */
     public <R extends Record> Optional<R> resultAs(Class<R> type) {
         return result.map(it -> RecordJson.readResult(type, it.text()));
+    }
+
+    /** What the results of all operations that make a file have in common. */
+    public record WithFile(Optional<StoredFile> file) {}
+
+    /** The file that it has made. */
+    public Optional<StoredFile> file() {
+        return resultAs(WithFile.class).flatMap(WithFile::file);
     }
 
     String stateText() {

@@ -7,7 +7,6 @@ import io.culver.operations.api.Parts;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.Topic;
 import java.util.List;
-import java.util.Map;
 
 /** Long work with a number. */
 public final class TaskTopic implements Topic {
@@ -18,12 +17,6 @@ public final class TaskTopic implements Topic {
                 new OperationType(CancelTask.class),
                 new OperationType(ListTasks.class),
                 new OperationType(ShowTask.class));
-    }
-
-    @Override
-    public Map<String, String> groups() {
-        return Map.of(
-                "task", "Lists, shows, awaits and cancels long work that runs in the background.");
     }
 
     @Override

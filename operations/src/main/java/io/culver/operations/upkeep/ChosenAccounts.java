@@ -1,12 +1,12 @@
 package io.culver.operations.upkeep;
 
-import io.culver.operations.api.WrongUsage;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.WrongUsage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,5 @@
 package io.culver.operations.upkeep;
 
-import java.util.Comparator;
-import io.culver.operations.listing.ListAccounts;
 import io.culver.mailbox.grpc.SearchUpkeep;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
@@ -14,7 +12,9 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Paged;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.listing.ListAccounts;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -62,8 +62,25 @@ public record ShowIndexes(
     @Override
     public Page run(Services on) {
         var chosen = new ChosenAccounts(account, all);
-        Optional<ListAccounts.Page> listed = all ? Optional.of(new ListAccounts(Optional.empty(), false, false, Optional.empty(), false, false, false, after, limit).run(on)) : Optional.empty();
- List<LoginName> names = listed.map(page -> page.accounts().stream().map(it -> it.account())).orElseGet(account::stream).toList();
+        Optional<ListAccounts.Page> listed =
+                all
+                        ? Optional.of(
+                                new ListAccounts(
+                                                Optional.empty(),
+                                                false,
+                                                false,
+                                                Optional.empty(),
+                                                false,
+                                                false,
+                                                false,
+                                                after,
+                                                limit)
+                                        .run(on))
+                        : Optional.empty();
+        List<LoginName> names =
+                listed.map(page -> page.accounts().stream().map(it -> it.account()))
+                        .orElseGet(account::stream)
+                        .toList();
         List<Status> found = new ArrayList<>();
         names.forEach(it ->
                 chosen.visit(
@@ -87,7 +104,10 @@ public record ShowIndexes(
 
     @Override
     public void print(Page page, Output out) {
-        for (Status it : page.accounts().stream().sorted(Comparator.comparing(it -> it.account().value())).toList()) {
+        for (Status it :
+                page.accounts().stream()
+                        .sorted(Comparator.comparing(it -> it.account().value()))
+                        .toList()) {
             it.index()
                     .ifPresentOrElse(
                             index -> print(it, index, out),

@@ -7,8 +7,7 @@ import io.culver.mailbox.restore.RestoredStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
-import io.culver.standalone.administration.MessageCount;
-import io.culver.standalone.administration.PackedAccount;
+import io.culver.standalone.administration.PackedParts;
 import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
@@ -27,6 +26,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * Reads one account out of a cluster's backup. A temporary Cassandra node opens the SSTables of all
@@ -72,10 +72,7 @@ public final class AccountFromBackup {
      * @return the number of its messages that are damaged or missing
      */
     public long pack(
-            LoginName login,
-            PackedAccount file,
-            MessageCount count,
-            Optional<ObjectsConfig> objects)
+            LoginName login, Path file, LongConsumer count, Optional<ObjectsConfig> objects)
             throws IOException, InterruptedException {
         Plan plan = manifest.plan();
         BackupFiles files = BackupFiles.of(manifest, directory);
@@ -104,7 +101,8 @@ public final class AccountFromBackup {
                                 opened.rows(),
                                 plan.begun(),
                                 threads);
-                file.writeParts(
+                PackedParts.write(
+                        file,
                         out ->
                                 restored.read(
                                         login, Clock.systemUTC(), new SecureRandom(), damage, out),

@@ -1,7 +1,9 @@
 package io.culver.standalone.command;
 
+import io.culver.model.LoginName;
 import io.culver.standalone.administration.AdministrationClient;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -12,6 +14,11 @@ final class AccountSelection {
 
     @Option(names = "--all", description = "All accounts.")
     private boolean isAll;
+
+    /** Empty for all. */
+    Optional<LoginName> one() {
+        return isAll ? Optional.empty() : Optional.of(new LoginName(name));
+    }
 
     List<String> names(AdministrationClient client) {
         return isAll ? client.logins() : List.of(name);

@@ -1,7 +1,14 @@
 package io.culver.standalone.command;
 
 import io.culver.operations.api.Operation;
+import io.culver.operations.api.StoredFile;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.standalone.administration.AdministrationClient;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 
@@ -17,6 +24,25 @@ final class Background {
     }
 
     /** Returns the exit code. */
+    static int start(Operation<?> operation, CommandSpec command) {
+        try (AdministrationClient connection = RunningService.connect(command)) {
+            return start(new OperationsClient(connection.channel()), operation, command);
+        }
+    }
+
+    /** The same for an operation that reads a file, which is uploaded first. */
+    static int start(Path file, Function<StoredFile, Operation<?>> operation, CommandSpec command)
+            throws IOException {
+        try (AdministrationClient connection = RunningService.connect(command);
+                InputStream octets = Files.newInputStream(file)) {
+            var client = new OperationsClient(connection.channel());
+            return start(
+                    client,
+                    operation.apply(client.upload(String.valueOf(file.getFileName()), octets)),
+                    command);
+        }
+    }
+
     static int start(OperationsClient client, Operation<?> operation, CommandSpec command) {
         if (!operation.isTask()) {
             throw new ParameterException(

@@ -26,6 +26,7 @@ public final class CommandTree {
                     GroupCommand.class,
                     ImportCommand.class,
                     ExportCommand.class,
+                    TaskCommand.class,
                     BackupCommand.class,
                     RestoreCommand.class,
                     RecoverCommand.class,
@@ -33,11 +34,7 @@ public final class CommandTree {
 
     /** Subcommands of {@code account} with a class of their own. */
     private static final List<Class<?>> ACCOUNT_COMMANDS =
-            List.of(
-                    MoveAccountCommand.class,
-                    OpenAccountCommand.class,
-                    PackAccountCommand.class,
-                    UnpackAccountCommand.class);
+            List.of(MoveAccountCommand.class, PackAccountCommand.class, UnpackAccountCommand.class);
 
     /** A command that is made only when it is needed. */
     private record Entry(String word, Supplier<CommandLine> command) {}
@@ -96,6 +93,8 @@ public final class CommandTree {
                 path.isEmpty()
                         ? COMMANDS
                         : parent == AccountCommand.class ? ACCOUNT_COMMANDS : List.of();
+        // A command that uses the local disk has a class, though its work is an operation, too.
+        classes.forEach(own -> others.removeIf(it -> it.word().equals(entry(own).word())));
         return Stream.concat(classes.stream().map(CommandTree::entry), others.stream()).toList();
     }
 

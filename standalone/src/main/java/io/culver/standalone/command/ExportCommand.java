@@ -1,21 +1,18 @@
 package io.culver.standalone.command;
 
 import io.culver.model.AccountId;
-import io.culver.model.ListedMailbox;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.operations.transfer.ExportMail;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.transfer.mail.MailExport;
+import io.culver.transfer.mailfile.ExportFormat;
 import io.culver.transfer.mailfile.MailSink;
-import io.culver.transfer.mailfile.MaildirSink;
-import io.culver.transfer.mailfile.MboxSink;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import me.tongfei.progressbar.ProgressBar;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -35,11 +33,6 @@ import picocli.CommandLine.Spec;
             "If the directory holds an earlier export, only new mail is added."
         })
 public final class ExportCommand implements Callable<Integer> {
-    enum Format {
-        MAILDIR,
-        MBOX
-    }
-
     @Mixin private RunningService service = new RunningService();
 
     @Option(names = "--account", paramLabel = "NAME", required = true, description = "The account.")
@@ -56,18 +49,30 @@ public final class ExportCommand implements Callable<Integer> {
             names = "--format",
             defaultValue = "MAILDIR",
             description = "${COMPLETION-CANDIDATES} (default: ${DEFAULT-VALUE}).")
-    private Format format = Format.MAILDIR;
+    private ExportFormat format = ExportFormat.MAILDIR;
 
-    @Parameters(paramLabel = "DIR", description = "The directory to write to.")
-    private Path folder = Path.of("");
+    @Option(
+            names = Background.OPTION,
+            description = Background.HELP + " 'task download' then writes its file.")
+    private boolean isBackground;
+
+    @Parameters(arity = "0..1", paramLabel = "DIR", description = "The directory to write to.")
+    private @Nullable Path folder;
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Override
     public Integer call() throws IOException {
+        if ((folder == null) != isBackground) {
+            throw new ParameterException(spec.commandLine(), "Give either DIR, or --background");
+        }
+        if (folder == null) {
+            return Background.start(
+                    new ExportMail(new LoginName(account), mailbox(), Optional.of(format)), spec);
+        }
         MailExport export;
         try (AdministrationClient client = service.connect();
-                MailSink sink = sink()) {
+                MailSink sink = format.sink(folder)) {
             export = write(client, client.findAccount(new LoginName(account)), sink);
         }
         // Only now is everything on the disk.
@@ -92,34 +97,12 @@ public final class ExportCommand implements Callable<Integer> {
                             bar::stepTo,
                             (what, reason) ->
                                     TerminalText.println(err, "left out: " + what + ": " + reason));
-            List<ListedMailbox> mailboxes = mailboxes(export);
-            long messages = 0;
-            for (ListedMailbox each : mailboxes) {
-                messages += export.messages(each.name());
-            }
-            bar.maxHint(messages);
-            mailboxes.forEach(export::write);
+            export.write(mailbox(), bar::maxHint);
             return export;
         }
     }
 
-    private List<ListedMailbox> mailboxes(MailExport export) {
-        if (mailbox == null) {
-            return export.mailboxes();
-        }
-        MailboxName only = new MailboxName(mailbox);
-        List<ListedMailbox> found =
-                export.mailboxes().stream().filter(each -> each.name().equals(only)).toList();
-        if (found.isEmpty()) {
-            throw new MailException(MailError.NO_SUCH_MAILBOX, "No such mailbox: " + only);
-        }
-        return found;
-    }
-
-    private MailSink sink() throws IOException {
-        return switch (format) {
-            case MAILDIR -> new MaildirSink(folder);
-            case MBOX -> new MboxSink(folder);
-        };
+    private Optional<MailboxName> mailbox() {
+        return Optional.ofNullable(mailbox).map(MailboxName::new);
     }
 }

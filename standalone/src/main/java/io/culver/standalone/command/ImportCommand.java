@@ -4,6 +4,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.operations.transfer.ImportMail;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.mail.ImportReport;
@@ -13,6 +14,7 @@ import io.culver.transfer.mailfile.tree.Faults;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -70,6 +72,9 @@ public final class ImportCommand implements Callable<Integer> {
                             + " in a zip file of Windows.")
     private @Nullable Charset nameCharset;
 
+    @Option(names = Background.OPTION, description = Background.HELP)
+    private boolean isBackground;
+
     @Parameters(
             arity = "0..*",
             paramLabel = "PATH",
@@ -86,11 +91,29 @@ public final class ImportCommand implements Callable<Integer> {
                     spec.commandLine(), "Give either files to import, or a server with --from");
         }
         if (remote.isGiven()) {
-            return remote.run(service, account, root, spec.commandLine());
+            return isBackground
+                    ? Background.start(remote.task(account, root), spec)
+                    : remote.run(service, account, root, spec.commandLine());
         }
         if (account.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(), "Missing required option: '--account=NAME'");
+        }
+        if (isBackground) {
+            if (paths.size() > 1 || Files.isDirectory(paths.getFirst())) {
+                throw new ParameterException(
+                        spec.commandLine(), "--background imports one file or archive");
+            }
+            var name = new LoginName(account);
+            return Background.start(
+                    paths.getFirst(),
+                    it ->
+                            ImportMail.of(
+                                    name,
+                                    root,
+                                    it,
+                                    Optional.ofNullable(nameCharset).map(Charset::name)),
+                    spec);
         }
         try {
             return importFiles(root);

@@ -1,18 +1,23 @@
 package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
-import io.culver.standalone.administration.AccountMoves;
+import io.culver.model.Secret;
+import io.culver.operations.transfer.MoveAccounts;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.transfer.grpc.AccountMoves;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code culver account move}. */
@@ -26,7 +31,6 @@ import picocli.CommandLine.Spec;
             "If the command fails or is interrupted, run it again."
         })
 final class MoveAccountCommand implements Callable<Integer> {
-    @ParentCommand private AccountCommand parent = new AccountCommand();
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -47,12 +51,18 @@ final class MoveAccountCommand implements Callable<Integer> {
                             + " elsewhere.")
     private boolean isCancellation;
 
+    @Option(names = Background.OPTION, description = Background.HELP)
+    private boolean isBackground;
+
     @Override
-    public Integer call() {
+    public Integer call() throws IOException {
         if ((target == null) != isCancellation) {
             throw new ConfigurationException("give either --to and a data directory, or --cancel");
         }
-        try (AdministrationClient client = parent.connect()) {
+        if (isBackground) {
+            return Background.start(task(), spec);
+        }
+        try (AdministrationClient client = RunningService.connect(spec)) {
             if (target == null) {
                 for (String name : accounts.names(client)) {
                     new AccountMoves(client).release(new LoginName(name));
@@ -69,6 +79,21 @@ final class MoveAccountCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** The same move for the service to run. */
+    private MoveAccounts task() throws IOException {
+        Optional<LoginName> one = accounts.one();
+        if (target == null) {
+            return new MoveAccounts(one, one.isEmpty(), Optional.empty(), Optional.empty(), true);
+        }
+        var files = new AdministrationFiles(target);
+        return new MoveAccounts(
+                one,
+                one.isEmpty(),
+                Optional.of("127.0.0.1:" + files.readPort()),
+                Optional.of(Secret.of(Files.readString(files.token()).strip())),
+                false);
     }
 
     private void print(String line) {

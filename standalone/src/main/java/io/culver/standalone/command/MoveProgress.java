@@ -1,10 +1,10 @@
 package io.culver.standalone.command;
 
-import io.culver.standalone.administration.MessageCount;
 import java.io.PrintWriter;
+import java.util.function.LongConsumer;
 
 /** Prints now and then how many messages of an account were read. */
-final class MoveProgress extends MessageCount {
+final class MoveProgress implements LongConsumer {
     private final String account;
     private final ProgressLines lines;
 
@@ -14,7 +14,7 @@ final class MoveProgress extends MessageCount {
     }
 
     @Override
-    protected void counted(long messages) {
+    public void accept(long messages) {
         lines.print("%s: %d messages".formatted(account, messages));
     }
 }

@@ -167,7 +167,8 @@ final class OperationCommand implements Callable<Integer>, Output {
             var client = new OperationsClient(connection.channel());
             List<StoredFile> files = new ArrayList<>();
             if (Background.isGiven(spec)) { // a task deletes its files itself
-                operations(path -> upload(client, path, files)).forEach(it -> Background.start(client, it, spec));
+                operations(path -> upload(client, path, files))
+                        .forEach(it -> Background.start(client, it, spec));
                 return exitCode;
             }
             try {
@@ -336,11 +337,6 @@ final class OperationCommand implements Callable<Integer>, Output {
     public void progress(String text) {
         lines = lines.or(() -> Optional.of(new ProgressLines(spec.commandLine().getErr())));
         lines.orElseThrow().print(text);
-    }
-
-    @Override
-    public void fails() {
-        exitCode = CommandLine.ExitCode.SOFTWARE;
     }
 
     @Override

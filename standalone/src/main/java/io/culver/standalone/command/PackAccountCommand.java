@@ -1,12 +1,13 @@
 package io.culver.standalone.command;
 
 import io.culver.mailbox.objects.access.ObjectsConfig;
-import io.culver.standalone.administration.AccountMoves;
+import io.culver.operations.transfer.PackAccount;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.PackedAccount;
 import io.culver.standalone.backup.AccountFromBackup;
 import io.culver.standalone.backup.CassandraProgram;
 import io.culver.storage.bucket.Bucket;
+import io.culver.transfer.grpc.AccountMoves;
+import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -17,8 +18,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code culver account pack}. */
@@ -29,14 +30,22 @@ import picocli.CommandLine.Spec;
             "Users can go on working. The file has their mail and passwords."
         })
 final class PackAccountCommand implements Callable<Integer> {
-    @ParentCommand private AccountCommand parent = new AccountCommand();
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Mixin private AccountArgument account = new AccountArgument();
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file to write.")
-    private Path file = Path.of("");
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "FILE",
+            description = "The file to write.")
+    private @Nullable Path file;
+
+    @Option(
+            names = Background.OPTION,
+            description = Background.HELP + " 'task download' then writes its file.")
+    private boolean isBackground;
 
     @Option(
             names = "--backup",
@@ -70,14 +79,20 @@ final class PackAccountCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if ((file == null) != isBackground || (isBackground && backup != null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "Give either FILE, or --background without --backup");
+        }
+        if (file == null) {
+            return Background.start(new PackAccount(account.login()), spec);
+        }
         var progress = new MoveProgress(account.toString(), spec.commandLine().getErr());
         if (backup != null) {
-            return packFrom(backup, progress);
+            return packFrom(backup, file, progress);
         }
-        try (AdministrationClient client = parent.connect()) {
-            new PackedAccount(file)
-                    .write(out ->
-                            new AccountMoves(client).read(account.login(), progress.andThen(out)));
+        try (AdministrationClient client = RunningService.connect(spec)) {
+            PackedAccount.writeFile(
+                    file, out -> new AccountMoves(client).pack(account.login(), out, progress));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println("account " + account + " packed into " + file);
@@ -85,7 +100,7 @@ final class PackAccountCommand implements Callable<Integer> {
         return 0;
     }
 
-    private int packFrom(Path directory, MoveProgress count)
+    private int packFrom(Path directory, Path file, MoveProgress count)
             throws IOException, InterruptedException {
         var source =
                 new AccountFromBackup(
@@ -96,7 +111,7 @@ final class PackAccountCommand implements Callable<Integer> {
         Optional<ObjectsConfig> objects = cluster.objects();
         long damaged;
         try {
-            damaged = source.pack(account.login(), new PackedAccount(file), count, objects);
+            damaged = source.pack(account.login(), file, count, objects);
         } finally {
             objects.ifPresent(it -> it.buckets().forEach(Bucket::close));
         }

@@ -3,17 +3,20 @@ package io.culver.standalone.command;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
+import io.culver.operations.transfer.ImportMail;
 import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.migration.AccountList;
-import io.culver.transfer.migration.AccountMigration;
 import io.culver.transfer.migration.FollowSource;
-import io.culver.transfer.migration.FollowedMigrations;
 import io.culver.transfer.migration.Migrations;
 import io.culver.transfer.migration.RemoteLogin;
 import io.culver.transfer.migration.RemoteServer;
+import io.culver.transfer.migration.ServerImport;
+import io.culver.transfer.migration.SourceFiles;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -126,40 +129,57 @@ final class RemoteImport {
     /** Returns the exit code: 0 if everything has been imported. */
     int run(RunningService service, String account, MailboxName mailbox, CommandLine command)
             throws IOException {
-        RemoteServer server =
-                RemoteServer.parse(Optional.ofNullable(from).orElse(""), isPlaintext, trust());
         if (atOnce < 1) {
             throw new ConfigurationException("--at-once is " + atOnce + ": give 1 or more");
         }
-        if (!keepsUids && !(pop3.isEmpty() && scripts.isEmpty())) {
-            throw new ConfigurationException("--pop3-from and --sieve-from need --keep-uids");
-        }
-        if (keepsUids && !mailbox.isInbox()) {
-            throw new ConfigurationException(
-                    "--keep-uids copies whole accounts: leave out --mailbox");
-        }
         var source =
-                new FollowSource(String.valueOf(from), pop3, scripts, isPlaintext, trust(), without)
-                        .checked();
+                new FollowSource(
+                        String.valueOf(from),
+                        pop3,
+                        scripts,
+                        isPlaintext,
+                        trust(),
+                        without,
+                        _ -> true);
+        var work = new ServerImport(source, mailbox, keepsUids, followsDeletions);
         List<Migrations.Account> wanted = accounts(account);
         try (AdministrationClient client = service.connect();
                 ProgressBar bar = MigrationOutput.bar("import")) {
-            var output = new MigrationOutput(command, bar);
-            if (keepsUids) {
-                var followed =
-                        new FollowedMigrations(
-                                client, service.migrationRecords(), new SieveLanguage(), output);
-                return followed.follow(source, wanted, atOnce) ? 0 : CommandLine.ExitCode.SOFTWARE;
-            }
-            var migrations =
-                    new Migrations(
-                            client,
-                            service.migrationRecords(),
-                            server,
-                            new AccountMigration.Options(mailbox, without, followsDeletions),
-                            output);
-            return migrations.run(wanted, atOnce) ? 0 : CommandLine.ExitCode.SOFTWARE;
+            Path records = service.migrationRecords();
+            var means =
+                    new ServerImport.Means(
+                            client, records, new SourceFiles(records), new SieveLanguage());
+            return work.run(means, wanted, atOnce, new MigrationOutput(command, bar))
+                    ? 0
+                    : CommandLine.ExitCode.SOFTWARE;
         }
+    }
+
+    /** The same import for the service to run. */
+    ImportMail task(String account, MailboxName mailbox) throws IOException {
+        if (accounts != null) {
+            throw new ConfigurationException("--background imports one account: give --user");
+        }
+        Migrations.Account one = accounts(account).getFirst();
+        return new ImportMail(
+                one.here(),
+                Optional.of(mailbox),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(from),
+                Optional.of(one.there().user()),
+                Optional.of(one.there().password()),
+                one.there().master(),
+                without.stream().sorted().toList(),
+                followsDeletions,
+                keepsUids,
+                Optional.of(pop3).filter(it -> !it.isEmpty()),
+                Optional.of(scripts).filter(it -> !it.isEmpty()),
+                authority == null
+                        ? Optional.empty()
+                        : Optional.of(Files.readString(authority, StandardCharsets.ISO_8859_1)),
+                isAnyCertificate,
+                isPlaintext);
     }
 
     private RemoteServer.Trust trust() {

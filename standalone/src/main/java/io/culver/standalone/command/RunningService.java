@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.transfer.migration.SourceFiles;
 import java.nio.file.Path;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -18,16 +19,7 @@ final class RunningService {
 
     /** The directory for the records of imports from other servers. */
     Path migrationRecords() {
-        return migrationRecords(data);
-    }
-
-    /** The same for a command that inherits {@code --data}. */
-    static Path migrationRecords(CommandSpec command) {
-        return migrationRecords(command.findOption("--data").<Path>getValue());
-    }
-
-    private static Path migrationRecords(Path directory) {
-        return directory.resolve("migration");
+        return SourceFiles.in(data).records();
     }
 
     AdministrationClient connect() {

@@ -1,16 +1,18 @@
 package io.culver.standalone.command;
 
-import io.culver.standalone.administration.AccountMoves;
+import io.culver.operations.transfer.UnpackAccount;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.PackedAccount;
+import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
 /** {@code culver account unpack}. */
@@ -21,20 +23,24 @@ import picocli.CommandLine.Spec;
             "Fails if the account exists, or another one has one of its names."
         })
 final class UnpackAccountCommand implements Callable<Integer> {
-    @ParentCommand private AccountCommand parent = new AccountCommand();
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "FILE", description = "The file to read.")
     private Path file = Path.of("");
 
+    @Option(names = Background.OPTION, description = Background.HELP)
+    private boolean isBackground;
+
     @Override
     public Integer call() throws IOException {
+        if (isBackground) {
+            return Background.start(file, UnpackAccount::new, spec);
+        }
         var progress = new MoveProgress(file.toString(), spec.commandLine().getErr());
-        try (AdministrationClient client = parent.connect();
-                AccountMoves.Arrival arrival = new AccountMoves(client).write()) {
-            new PackedAccount(file).read(progress.andThen(arrival::write));
-            arrival.finish();
+        try (AdministrationClient client = RunningService.connect(spec);
+                InputStream octets = Files.newInputStream(file)) {
+            new AccountMoves(client).unpack(octets, file.toString(), progress);
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println("account restored from " + file);

@@ -55,17 +55,27 @@ public final class MailExport {
         this.damage = damage;
     }
 
-    public List<ListedMailbox> mailboxes() {
-        return mail.mailboxes().stream().filter(listed -> listed.id().isPresent()).toList();
-    }
-
-    /** How many messages a mailbox has. */
-    public long messages(MailboxName mailbox) {
-        return mail.open(mailbox).status().messages();
+    /**
+     * Writes one mailbox, or all. Fails with {@code NO_SUCH_MAILBOX}.
+     *
+     * @param total first gets the number of their messages
+     */
+    public void write(Optional<MailboxName> only, LongConsumer total) {
+        List<ListedMailbox> mailboxes =
+                mail.mailboxes().stream()
+                        .filter(it ->
+                                it.id().isPresent() && only.orElse(it.name()).equals(it.name()))
+                        .toList();
+        if (mailboxes.isEmpty() && only.isPresent()) {
+            throw new MailException(MailError.NO_SUCH_MAILBOX, "No such mailbox: " + only.get());
+        }
+        total.accept(
+                mailboxes.stream().mapToLong(it -> mail.open(it.name()).status().messages()).sum());
+        mailboxes.forEach(this::write);
     }
 
     /** Writes a mailbox. Failures are only reported, so that other mailboxes can follow. */
-    public void write(ListedMailbox mailbox) {
+    private void write(ListedMailbox mailbox) {
         MailboxName name = mailbox.name();
         try {
             String folder = name.isInbox() ? "" : name.value();

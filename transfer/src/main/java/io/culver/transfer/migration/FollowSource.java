@@ -2,19 +2,21 @@ package io.culver.transfer.migration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.file.PrivateFiles;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
-import java.nio.file.Files;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * From where an account that keeps its UIDs is copied, in the words of the options. It is recorded
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
  * @param scripts a server of ManageSieve, or the pattern of Dovecot's home directories; empty for
  *     none
  * @param without folders to skip, by their names there
+ * @param allowed the addresses that the servers may have; not recorded
  */
 public record FollowSource(
         String imap,
@@ -31,8 +34,9 @@ public record FollowSource(
         String scripts,
         boolean isPlaintext,
         RemoteServer.Trust trust,
-        Set<String> without) {
-    private static final String FILE = "source.properties";
+        Set<String> without,
+        Predicate<InetAddress> allowed) {
+    private static final String PEM = "pem:";
 
     public FollowSource {
         without = Set.copyOf(without);
@@ -41,28 +45,35 @@ public record FollowSource(
     /** A source with the user there and the account here. */
     public record Recorded(FollowSource source, Migrations.Account account) {}
 
-    /** Fails with {@link InvalidInputException} if an address is malformed. */
-    public FollowSource checked() {
-        var _ = imapServer();
-        var _ = pop3Server();
-        var _ = scriptServer();
-        return this;
+    /**
+     * The names of its servers. Fails with {@link InvalidInputException} if an address is
+     * malformed.
+     */
+    public List<String> hosts() {
+        return Stream.of(Optional.of(imapServer()), pop3Server(), scriptServer())
+                .flatMap(Optional::stream)
+                .map(RemoteServer::host)
+                .toList();
     }
 
     RemoteServer imapServer() {
-        return RemoteServer.parse(imap, isPlaintext, trust);
+        return RemoteServer.parse(imap, isPlaintext, trust).within(allowed);
     }
 
     Optional<RemoteServer> pop3Server() {
         return Optional.of(pop3)
                 .filter(it -> !it.isEmpty())
-                .map(it -> RemoteServer.parse(it, RemoteServer.Protocol.POP3, isPlaintext, trust));
+                .map(it ->
+                        RemoteServer.parse(it, RemoteServer.Protocol.POP3, isPlaintext, trust)
+                                .within(allowed));
     }
 
     Optional<RemoteServer> scriptServer() {
         return Optional.of(scripts)
                 .filter(it -> it.contains("://"))
-                .map(it -> RemoteServer.parse(it, RemoteServer.Protocol.SIEVE, isPlaintext, trust));
+                .map(it ->
+                        RemoteServer.parse(it, RemoteServer.Protocol.SIEVE, isPlaintext, trust)
+                                .within(allowed));
     }
 
     /** The user's home directory: {@code %u} is their name, {@code %n} and {@code %d} its parts. */
@@ -74,8 +85,8 @@ public record FollowSource(
                         .replace("%d", parts.length > 1 ? parts[1] : ""));
     }
 
-    /** Writes the record, which has the password. Only its owner can read it. */
-    void record(Path directory, Migrations.Account account) throws IOException {
+    /** The record, which has the password. */
+    public String record(Migrations.Account account) throws IOException {
         var all = new Properties();
         all.setProperty("imap", imap);
         all.setProperty("pop3", pop3);
@@ -90,6 +101,7 @@ public record FollowSource(
                 switch (trust) {
                     case RemoteServer.Trust.JavaAuthorities() -> "";
                     case RemoteServer.Trust.AnyCertificate() -> "*";
+                    case RemoteServer.Trust.Pem(String text) -> PEM + text;
                     case RemoteServer.Trust.Certificates(Path file) ->
                             file.toAbsolutePath().toString();
                 });
@@ -100,22 +112,18 @@ public record FollowSource(
         all.setProperty("account", account.here().value());
         var text = new StringWriter();
         all.store(text, null);
-        PrivateFiles.createDirectories(directory);
-        PrivateFiles.write(directory.resolve(FILE), text.toString());
+        return text.toString();
     }
 
-    static boolean isRecorded(Path directory) {
-        return Files.exists(directory.resolve(FILE));
-    }
-
-    /** Reads the record in this directory; absent if there is none. */
-    static Optional<Recorded> read(Path directory) throws IOException {
-        Path file = directory.resolve(FILE);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
+    /**
+     * Reads a record.
+     *
+     * @param file its place, for errors
+     */
+    public static Recorded parse(String text, String file, Predicate<InetAddress> allowed)
+            throws IOException {
         var all = new Properties();
-        all.load(new StringReader(Files.readString(file)));
+        all.load(new StringReader(text));
         if (all.getProperty("account", "").isEmpty() || all.size() < 10) {
             throw new InvalidInputException(file + " is incomplete: run the import again");
         }
@@ -123,6 +131,8 @@ public record FollowSource(
                 switch (all.getProperty("trust")) {
                     case "" -> new RemoteServer.Trust.JavaAuthorities();
                     case "*" -> new RemoteServer.Trust.AnyCertificate();
+                    case String it when it.startsWith(PEM) ->
+                            new RemoteServer.Trust.Pem(it.substring(PEM.length()));
                     default ->
                             new RemoteServer.Trust.Certificates(Path.of(all.getProperty("trust")));
                 };
@@ -133,15 +143,14 @@ public record FollowSource(
                         all.getProperty("scripts"),
                         Boolean.parseBoolean(all.getProperty("plaintext")),
                         trust,
-                        all.getProperty("without").lines().collect(Collectors.toSet()));
+                        all.getProperty("without").lines().collect(Collectors.toSet()),
+                        allowed);
         var login =
                 new RemoteLogin(
                         all.getProperty("user"),
                         Optional.of(all.getProperty("master")).filter(it -> !it.isEmpty()),
                         Secret.of(all.getProperty("password")));
-        return Optional.of(
-                new Recorded(
-                        source,
-                        new Migrations.Account(login, new LoginName(all.getProperty("account")))));
+        return new Recorded(
+                source, new Migrations.Account(login, new LoginName(all.getProperty("account"))));
     }
 }

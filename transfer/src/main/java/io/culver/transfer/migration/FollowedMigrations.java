@@ -11,16 +11,11 @@ import io.culver.transfer.grpc.FollowCall;
 import io.culver.transfer.grpc.FollowedAccount;
 import io.culver.transfer.grpc.ServiceConnection;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,16 +24,13 @@ public final class FollowedMigrations {
     private static final Logger log = LoggerFactory.getLogger(FollowedMigrations.class);
 
     private final ServiceConnection client;
-    private final Path records;
+    private final SourceRecords records;
     private final ScriptLanguage language;
     private final Migrations.Listener listener;
 
-    /**
-     * @param records the directory in which the sources are recorded
-     */
     public FollowedMigrations(
             ServiceConnection client,
-            Path records,
+            SourceRecords records,
             ScriptLanguage language,
             Migrations.Listener listener) {
         this.client = client;
@@ -69,8 +61,8 @@ public final class FollowedMigrations {
     /** Comes before all copying, so that an interrupted import leaves no account empty and open. */
     private boolean close(FollowSource source, Migrations.Account account) {
         try {
-            Path directory = Migrations.directory(records, client.findAccount(account.here()));
-            if (!FollowSource.isRecorded(directory)) {
+            AccountId id = client.findAccount(account.here());
+            if (!isRecorded(id)) {
                 try (var call = new FollowCall(client.channel())) {
                     var _ =
                             call.begin(
@@ -80,7 +72,7 @@ public final class FollowedMigrations {
                                     false);
                     var _ = call.end(false, true, Optional.empty());
                 }
-                source.record(directory, account);
+                records.put(id, new FollowSource.Recorded(source, account));
             }
             return true;
         } catch (IOException | RuntimeException e) {
@@ -92,14 +84,23 @@ public final class FollowedMigrations {
         }
     }
 
+    /** A record that is incomplete is written again. */
+    private boolean isRecorded(AccountId account) throws IOException {
+        try {
+            return records.find(account).isPresent();
+        } catch (InvalidInputException _) {
+            return false;
+        }
+    }
+
     private boolean follow(FollowSource source, Migrations.Account account) {
         var follower = new AccountFollower(source, account, language, listener.listenTo(account));
         FollowCall.Result result = FollowCall.Result.NOTHING;
         Optional<String> failure;
         try {
-            Path directory = Migrations.directory(records, client.findAccount(account.here()));
+            AccountId id = client.findAccount(account.here());
             result = follower.run(client.channel(), false);
-            source.record(directory, account);
+            records.put(id, new FollowSource.Recorded(source, account));
             failure = follower.failure();
         } catch (IOException | RuntimeException e) {
             failure = Optional.of(reason(account.here(), e));
@@ -127,19 +128,6 @@ public final class FollowedMigrations {
         return e.toString();
     }
 
-    /** The accounts whose sources are recorded, by their names at that time. */
-    public List<LoginName> recorded() throws IOException {
-        List<LoginName> all = new ArrayList<>();
-        try (Stream<Path> directories =
-                Files.isDirectory(records) ? Files.list(records) : Stream.of()) {
-            for (Path directory : directories.toList()) {
-                FollowSource.read(directory).ifPresent(it -> all.add(it.account().here()));
-            }
-        }
-        all.sort(Comparator.comparing(LoginName::value));
-        return all;
-    }
-
     /**
      * Opens the accounts that are equal to their sources, and returns whether all are open.
      *
@@ -156,7 +144,7 @@ public final class FollowedMigrations {
                                 isUnchecked
                                         ? FollowCall.open(client.channel(), account)
                                         : openIfEqual(account, id);
-                        Migrations.deleteRecords(records, id);
+                        records.delete(id);
                         out.opened(account, opened);
                         return true;
                     } catch (IOException | RuntimeException e) {
@@ -169,7 +157,7 @@ public final class FollowedMigrations {
     private Map<MailboxName, MailboxStatus> openIfEqual(LoginName name, AccountId id)
             throws IOException {
         FollowSource.Recorded recorded =
-                FollowSource.read(Migrations.directory(records, id))
+                records.find(id)
                         .orElseThrow(() ->
                                 new InvalidInputException(
                                         "it is open, or it was not imported with --keep-uids and this data directory"));

@@ -26,7 +26,8 @@ final class LineConnection implements AutoCloseable {
         this.server = server;
         try {
             socket.connect(
-                    new InetSocketAddress(server.host(), server.port()), (int) CONNECT.toMillis());
+                    new InetSocketAddress(server.address(), server.port()),
+                    (int) CONNECT.toMillis());
             socket.setSoTimeout((int) SILENCE.toMillis());
             if (server.security() == RemoteServer.Security.TLS) {
                 socket = server.encrypt(socket);

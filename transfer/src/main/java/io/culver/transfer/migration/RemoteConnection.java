@@ -65,8 +65,12 @@ final class RemoteConnection implements AutoCloseable {
         properties.setProperty(PREFIX + ".connectiontimeout", millis(CONNECT));
         properties.setProperty(PREFIX + ".timeout", millis(SILENCE));
         server.addTls(properties, PREFIX);
+        var _ = server.address();
         var connection = new RemoteConnection(connect(server, properties));
         try {
+            var _ =
+                    server.require(
+                            connection.wire.getInetAddress()); // it has resolved the name again
             connection.secure(server);
             connection.authenticate(login);
             return connection;

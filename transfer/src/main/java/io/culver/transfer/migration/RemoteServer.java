@@ -1,11 +1,14 @@
 package io.culver.transfer.migration;
 
 import io.culver.transfer.InvalidInputException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -15,6 +18,7 @@ import java.security.cert.CertificateFactory;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -22,8 +26,34 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.eclipse.angus.mail.util.MailSSLSocketFactory;
 
-/** The IMAP server to import from, and how connections to it are secured. */
-public record RemoteServer(String host, int port, Security security, Trust trust) {
+/**
+ * The IMAP server to import from, and how connections to it are secured.
+ *
+ * @param allowed the addresses that it may have
+ */
+public record RemoteServer(
+        String host, int port, Security security, Trust trust, Predicate<InetAddress> allowed) {
+    /** A server with any address. */
+    public RemoteServer(String host, int port, Security security, Trust trust) {
+        this(host, port, security, trust, _ -> true);
+    }
+
+    RemoteServer within(Predicate<InetAddress> addresses) {
+        return new RemoteServer(host, port, security, trust, addresses);
+    }
+
+    /** Resolves the name, and fails if the address is not allowed. */
+    InetAddress address() throws IOException {
+        return require(InetAddress.getByName(host));
+    }
+
+    InetAddress require(InetAddress address) throws ServerRefusedException {
+        if (!allowed.test(address)) {
+            throw new ServerRefusedException("the address of " + host + " is not allowed");
+        }
+        return address;
+    }
+
     /** What a server speaks, with its usual ports. */
     public enum Protocol {
         IMAP(143, 993),
@@ -56,6 +86,9 @@ public record RemoteServer(String host, int port, Security security, Trust trust
 
         /** Those in this PEM file, and those signed by one in it. */
         record Certificates(Path file) implements Trust {}
+
+        /** The same for the content of such a file. */
+        record Pem(String text) implements Trust {}
 
         /** All. An attacker on the network can read the passwords. */
         record AnyCertificate() implements Trust {}
@@ -112,8 +145,8 @@ public record RemoteServer(String host, int port, Security security, Trust trust
             case Trust.JavaAuthorities() -> {
                 // The default.
             }
-            case Trust.Certificates(Path file) -> {
-                properties.put(prefix + ".ssl.socketFactory", context(file).getSocketFactory());
+            case Trust.Certificates _, Trust.Pem _ -> {
+                properties.put(prefix + ".ssl.socketFactory", sockets());
                 // Otherwise a refused certificate is tried again with the default authorities.
                 properties.setProperty(prefix + ".socketFactory.fallback", "false");
             }
@@ -140,7 +173,10 @@ public record RemoteServer(String host, int port, Security security, Trust trust
         try {
             return switch (trust) {
                 case Trust.JavaAuthorities() -> SSLContext.getDefault().getSocketFactory();
-                case Trust.Certificates(Path file) -> context(file).getSocketFactory();
+                case Trust.Certificates(Path file) ->
+                        trusting(Files.readAllBytes(file), file.toString());
+                case Trust.Pem(String text) ->
+                        trusting(text.getBytes(StandardCharsets.UTF_8), "authority");
                 case Trust.AnyCertificate() -> {
                     var any = new MailSSLSocketFactory();
                     any.setTrustAllHosts(true);
@@ -152,8 +188,8 @@ public record RemoteServer(String host, int port, Security security, Trust trust
         }
     }
 
-    private static SSLContext context(Path authorities) throws IOException {
-        try (InputStream in = Files.newInputStream(authorities)) {
+    private static SSLSocketFactory trusting(byte[] pem, String authorities) throws IOException {
+        try (InputStream in = new ByteArrayInputStream(pem)) {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
             for (Certificate each :
@@ -164,7 +200,7 @@ public record RemoteServer(String host, int port, Security security, Trust trust
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
-            return context;
+            return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
             throw new InvalidInputException(
                     authorities + " has no certificates in PEM: " + e.getMessage());

@@ -1,4 +1,4 @@
-package io.culver.standalone.administration;
+package io.culver.transfer.grpc;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -15,7 +15,12 @@ import io.culver.proto.mailbox.v1.WriteAccountResponse;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.BlockingClientCall;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,15 +30,37 @@ public final class AccountMoves {
     /** A part of an account can have 16 MiB, and its frame some more. */
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
 
-    private final AdministrationClient client;
+    private final ServiceConnection client;
 
-    public AccountMoves(AdministrationClient client) {
+    public AccountMoves(ServiceConnection client) {
         this.client = client;
     }
 
-    /** Passes on a whole account, which can be in use meanwhile. */
-    public void read(LoginName login, Consumer<AccountParts> out) {
-        var _ = read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
+    /**
+     * Writes an account, which can be in use meanwhile, as a {@link PackedAccount}.
+     *
+     * @param progress gets the number of messages so far
+     */
+    public void pack(LoginName login, OutputStream to, LongConsumer progress) throws IOException {
+        PackedAccount.write(
+                to,
+                progress,
+                out -> {
+                    var _ = read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
+                });
+    }
+
+    /**
+     * Adds the account of a {@link PackedAccount}, whole or not at all.
+     *
+     * @param file its name, for errors
+     */
+    public void unpack(InputStream from, String file, LongConsumer progress) throws IOException {
+        try (Arrival arrival = write()) {
+            PackedAccount.read(
+                    from, file, Long.MAX_VALUE, new MessageCount(progress).andThen(arrival::write));
+            arrival.finish();
+        }
     }
 
     /**
@@ -41,32 +68,54 @@ public final class AccountMoves {
      * and is then held: it refuses changes. If the move fails, the source is released, unless the
      * target may have the account. Can be repeated after every failure.
      *
-     * @param onParts receives all that is moved, to show the progress
+     * @param progress gets the number of messages so far
      */
-    public void moveTo(
-            AdministrationClient target, LoginName login, Consumer<AccountParts> onParts) {
+    public void moveTo(ServiceConnection target, LoginName login, LongConsumer progress) {
         if (isAt(target, login)) {
             return;
         }
         try (Arrival arrival = new AccountMoves(target).write()) {
             var rest = ReadAccountRequest.newBuilder();
             Consumer<AccountParts> both =
-                    onParts.andThen(arrival::write)
+                    new MessageCount(progress)
+                            .andThen(arrival::write)
                             .andThen(parts ->
                                     parts.getObjectsList()
                                             .forEach(it -> rest.addKnownObjects(it.getObjectId())));
             rest.setSince(read(rest, login, both));
             rest.setSince(read(rest, login, both)); // what came meanwhile, which may be hours
             boolean wasHeld = hold(login);
+            var hasEnd = new AtomicBoolean();
             try {
-                var _ = read(rest.setWhole(true), login, both);
+                var _ =
+                        read(
+                                rest.setWhole(true),
+                                login,
+                                parts -> {
+                                    hasEnd.compareAndSet(false, parts.hasEnd());
+                                    both.accept(parts);
+                                });
                 arrival.finish();
             } catch (MailException failure) {
                 // An earlier attempt that held the account may have succeeded.
-                if (failure.error() != MailError.OUTCOME_UNKNOWN && !wasHeld) {
-                    release(login);
+                boolean isRefused =
+                        failure.error() != MailError.OUTCOME_UNKNOWN
+                                && !Thread.currentThread().isInterrupted();
+                if (!wasHeld && (isRefused || !hasEnd.get())) {
+                    releaseEvenIfInterrupted(login);
                 }
                 throw failure;
+            }
+        }
+    }
+
+    private void releaseEvenIfInterrupted(LoginName login) {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            release(login);
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
             }
         }
     }
@@ -76,7 +125,7 @@ public final class AccountMoves {
      *
      * @throws MailException ALREADY_EXISTS if it is at both services, and in use here
      */
-    private boolean isAt(AdministrationClient target, LoginName login) {
+    private boolean isAt(ServiceConnection target, LoginName login) {
         AccountId account = client.findAccount(login);
         try {
             if (!target.findAccount(login).equals(account)) {
@@ -136,12 +185,12 @@ public final class AccountMoves {
     }
 
     /** Begins to write an account. */
-    public Arrival write() {
+    private Arrival write() {
         return new Arrival(streams().writeAccount());
     }
 
     /** An account that is being written. It exists only after {@link #finish}. */
-    public static final class Arrival implements AutoCloseable {
+    private static final class Arrival implements AutoCloseable {
         private final BlockingClientCall<AccountParts, WriteAccountResponse> call;
         private boolean isOver;
 
@@ -150,7 +199,7 @@ public final class AccountMoves {
         }
 
         /** Writes the next parts. Waits while the service is busy with earlier ones. */
-        public void write(AccountParts parts) {
+        void write(AccountParts parts) {
             try {
                 if (!call.write(parts)) {
                     var _ = read(); // throws the reason
@@ -163,7 +212,7 @@ public final class AccountMoves {
         }
 
         /** Waits until users can log in. After OUTCOME_UNKNOWN, they may be able to. */
-        public void finish() {
+        void finish() {
             call.halfClose();
             try {
                 if (read() == null) {

@@ -1,0 +1,49 @@
+package io.culver.standalone.command;
+
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.task.ShowTask;
+import io.culver.operations.task.Task;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.config.ConfigurationException;
+import io.culver.transfer.grpc.PackedAccount;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code culver task}, whose other subcommands are operations. */
+@Command(
+        name = "task",
+        description = "Lists, shows, awaits and cancels long work that runs in the background.",
+        addMethodSubcommands = false) // CommandTree adds them
+final class TaskCommand {
+    @Mixin private RunningService service = new RunningService();
+    @Spec private CommandSpec spec = CommandSpec.create();
+
+    @Command(
+            name = "download",
+            description = "Writes the file that a task has made, such as an export.")
+    int download(
+            @Parameters(paramLabel = "NUMBER", description = "The task's number.") long number,
+            @Parameters(paramLabel = "FILE", description = "The file to write.") Path path)
+            throws IOException {
+        try (AdministrationClient connection = service.connect()) {
+            var client = new OperationsClient(connection.channel());
+            Task task = client.run(new ShowTask(number));
+            StoredFile file =
+                    task.file()
+                            .orElseThrow(() ->
+                                    new ConfigurationException(
+                                            "task "
+                                                    + number
+                                                    + " has no file: it makes none, or is not done"));
+            PackedAccount.writeFile(path, out -> client.download(file.value()).writeTo(out));
+        }
+        TerminalText.println(spec.commandLine().getOut(), "written to " + path);
+        return 0;
+    }
+}

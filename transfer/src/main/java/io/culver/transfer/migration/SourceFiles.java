@@ -1,0 +1,63 @@
+package io.culver.transfer.migration;
+
+import io.culver.file.PrivateFiles;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A file for each account, which only its owner can read.
+ *
+ * @param records as for {@link Migrations}
+ */
+public record SourceFiles(Path records) implements SourceRecords {
+    private static final String FILE = "source.properties";
+
+    /** In the data directory of a service. */
+    public static SourceFiles in(Path data) {
+        return new SourceFiles(data.resolve("migration"));
+    }
+
+    @Override
+    public Optional<FollowSource.Recorded> find(AccountId account) throws IOException {
+        return read(Migrations.directory(records, account));
+    }
+
+    private static Optional<FollowSource.Recorded> read(Path directory) throws IOException {
+        Path file = directory.resolve(FILE);
+        return Files.exists(file)
+                ? Optional.of(
+                        FollowSource.parse(Files.readString(file), file.toString(), _ -> true))
+                : Optional.empty();
+    }
+
+    @Override
+    public void put(AccountId account, FollowSource.Recorded source) throws IOException {
+        Path directory = Migrations.directory(records, account);
+        PrivateFiles.createDirectories(directory);
+        PrivateFiles.write(directory.resolve(FILE), source.source().record(source.account()));
+    }
+
+    @Override
+    public void delete(AccountId account) throws IOException {
+        Migrations.deleteRecords(records, account);
+    }
+
+    @Override
+    public List<LoginName> accounts() throws IOException {
+        List<LoginName> all = new ArrayList<>();
+        try (Stream<Path> directories =
+                Files.isDirectory(records) ? Files.list(records) : Stream.of()) {
+            for (Path directory : directories.toList()) {
+                read(directory).ifPresent(it -> all.add(it.account().here()));
+            }
+        }
+        return all;
+    }
+}
