@@ -4,6 +4,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.operations.api.Catalog;
+import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
 import io.culver.operations.api.RawJson;
@@ -74,7 +75,11 @@ final class TaskArguments {
                                 .filter(_ -> !(it instanceof Secret || it instanceof StoredFile)));
     }
 
+    /** The files that it uses up. Those of a preview stay, for the call that follows it. */
     static List<StoredFile> files(Operation<?> operation) {
+        if (Field.valuesOf(operation, "preview").contains(true)) {
+            return List.of();
+        }
         List<StoredFile> files = new ArrayList<>();
         var _ =
                 write(

@@ -55,6 +55,10 @@ public final class MailExport {
         this.damage = damage;
     }
 
+    public List<ListedMailbox> mailboxes() {
+        return mail.mailboxes().stream().filter(listed -> listed.id().isPresent()).toList();
+    }
+
     /**
      * Writes one mailbox, or all. Fails with {@code NO_SUCH_MAILBOX}.
      *
@@ -62,9 +66,8 @@ public final class MailExport {
      */
     public void write(Optional<MailboxName> only, LongConsumer total) {
         List<ListedMailbox> mailboxes =
-                mail.mailboxes().stream()
-                        .filter(it ->
-                                it.id().isPresent() && only.orElse(it.name()).equals(it.name()))
+                mailboxes().stream()
+                        .filter(it -> only.orElse(it.name()).equals(it.name()))
                         .toList();
         if (mailboxes.isEmpty() && only.isPresent()) {
             throw new MailException(MailError.NO_SUCH_MAILBOX, "No such mailbox: " + only.get());
@@ -75,7 +78,7 @@ public final class MailExport {
     }
 
     /** Writes a mailbox. Failures are only reported, so that other mailboxes can follow. */
-    private void write(ListedMailbox mailbox) {
+    public void write(ListedMailbox mailbox) {
         MailboxName name = mailbox.name();
         try {
             String folder = name.isInbox() ? "" : name.value();
