@@ -22,6 +22,10 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-standalone</artifactId>
     </dependency>
     <dependency>

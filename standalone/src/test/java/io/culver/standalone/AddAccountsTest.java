@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
-import io.culver.model.QuotaResource;
+import io.culver.operations.account.ShowAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +49,10 @@ class AddAccountsTest {
                     run(0, service, file));
             assertEquals(
                     Optional.of(5L),
-                    client.quota(new LoginName("ada")).limits().of(QuotaResource.MESSAGE));
+                    client.run(new ShowAccount(new LoginName("ada")))
+                            .messages()
+                            .orElseThrow()
+                            .limit());
 
             logIn(server, "ada");
             logIn(server, "bob");
@@ -64,6 +68,55 @@ class AddAccountsTest {
             Files.writeString(file, "account,password\n");
             Commands.refuses(
                     "no accounts in", "account", "add", "--data=" + service, "--from=" + file);
+        }
+    }
+
+    @Test
+    void previewsAndNamesEveryWrongLine() throws IOException {
+        var text = new StringBuilder("account,hash\nada,*\n");
+        for (int i = 0; i < 150; i++) {
+            text.append("user").append(i).append(",{DES}x\n");
+        }
+        Path file = Files.writeString(data.resolve("accounts.csv"), text);
+        String service = "--data=" + data.resolve("service");
+        try (CulverServer _ = Commands.serve(data.resolve("service"))) {
+            String output =
+                    Commands.output(1, "account", "add", service, "--from=" + file, "--preview");
+
+            assertTrue(
+                    output.startsWith("would add 1 accounts, 0 are there already, 150 refused"),
+                    output);
+            assertEquals(
+                    IntStream.range(0, 150)
+                            .mapToObj(i ->
+                                    "refused: line %d: user%d: Password hash: {DES}: not supported"
+                                            .formatted(i + 3, i))
+                            .toList(),
+                    output.lines().filter(it -> it.startsWith("refused")).toList());
+            assertEquals(List.of(), Commands.run(0, "account", "list", service));
+        }
+    }
+
+    @Test
+    void addsOneAccountWithAHashAndLimits() throws IOException {
+        String service = "--data=" + data;
+        try (CulverServer server = Commands.serve(data)) {
+            assertEquals(
+                    List.of("account Ada added"),
+                    Commands.run(
+                            0, "account", "add", service, "Ada", "--hash=" + HASH, "--storage=1K"));
+            logIn(server, "ada");
+            assertEquals(
+                    "storage: 0 of 1024",
+                    Commands.run(0, "account", "quota", service, "ada").getFirst());
+            Commands.refuses("name is taken", "account", "add", service, "ada", "--hash=" + HASH);
+            Commands.refuses("no password: give", "account", "add", service, "bob");
+            Commands.refuses(
+                    "no such file", "account", "add", service, "--from=" + data.resolve("absent"));
+            Commands.run(2, "account", "add", service);
+            Commands.run(2, "account", "add", service, "bob", "--none", "--password=x");
+            Commands.run(2, "account", "add", service, "bob", "--none", "--messages=5K");
+            Commands.run(2, "account", "resync", service);
         }
     }
 

@@ -14,9 +14,11 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.operations.Operations;
 import io.culver.operations.account.ChangeAlias;
+import io.culver.operations.account.DeleteAccount;
 import io.culver.operations.account.DisableAccount;
 import io.culver.operations.account.EnableAccount;
 import io.culver.operations.account.RenameAccount;
+import io.culver.operations.account.ShowAccount;
 import io.culver.operations.account.UndeleteAccount;
 import io.culver.operations.api.AccountOrSession;
 import io.culver.operations.api.OperationType;
@@ -119,7 +121,7 @@ class OperationsTest {
     void namesTheWrongArgumentBeforeAnythingChanges() {
         Commands.addAccount(client, "wrong");
         Commands.refuses("ALIAS: login name has a character", words("account alias wrong a b\tc"));
-        assertEquals(List.of(), client.show(new LoginName("wrong")).aliases());
+        assertEquals(List.of(), client.run(new ShowAccount(new LoginName("wrong"))).aliases());
         Commands.refuses("--into: mailbox name has an empty", words("message undelete a --into=/"));
         Commands.run(1, words("group add staff a\tb"));
         Commands.run(2, words("group add $ wrong"));
@@ -166,19 +168,19 @@ class OperationsTest {
 
         operations.run(new RenameAccount(first, second, true));
         awaitAudit("rename-account", first, "user.changes.name=\"" + second);
-        assertEquals(List.of(first.value()), client.show(second).aliases());
+        assertEquals(List.of(first), client.run(new ShowAccount(second)).aliases());
         operations.run(new ChangeAlias(second, first, true));
         awaitAudit("remove-alias", second, "user.changes.name=\"" + first);
-        assertEquals(List.of(), client.show(second).aliases());
+        assertEquals(List.of(), client.run(new ShowAccount(second)).aliases());
         operations.run(new ChangeAlias(second, first, false));
         awaitAudit("add-alias", second, "user.changes.name=\"" + first);
 
         operations.run(new DisableAccount(first));
         awaitAudit("disable-account", first, "success");
-        assertTrue(client.show(second).isDisabled());
+        assertTrue(client.run(new ShowAccount(second)).disabled());
         operations.run(new EnableAccount(first));
         awaitAudit("enable-account", first, "success");
-        assertFalse(client.show(second).isDisabled());
+        assertFalse(client.run(new ShowAccount(second)).disabled());
 
         operations.run(new AddToGroup(group, second));
         awaitAudit("add-to-group", second, "group.name=\"" + group);
@@ -195,7 +197,7 @@ class OperationsTest {
         awaitAudit("remove-from-group", second, "group.name=\"" + group);
         assertEquals(List.of(), operations.run(users).users());
 
-        client.deleteAccount(second);
+        client.run(new DeleteAccount(second, false));
         var refusal =
                 assertThrows(MailException.class, () -> operations.run(new EnableAccount(second)));
         assertEquals(MailError.NO_SUCH_ACCOUNT, refusal.error());

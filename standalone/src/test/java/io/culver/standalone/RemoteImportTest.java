@@ -11,6 +11,8 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
 import io.culver.model.SpecialUse;
+import io.culver.operations.account.DeleteAccount;
+import io.culver.operations.account.UndeleteAccount;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.mailbox.SetMailboxUse;
 import io.culver.sample.GeneratedMail;
@@ -134,8 +136,8 @@ class RemoteImportTest {
     void stop() {
         here.close();
         there.close();
-        administration.deleteAccount(THERE);
-        administration.deleteAccount(HERE);
+        administration.run(new DeleteAccount(THERE, false));
+        administration.run(new DeleteAccount(HERE, false));
     }
 
     private static ImapClient logIn(String name) {
@@ -229,7 +231,7 @@ class RemoteImportTest {
         assertTrue(Files.exists(records));
         Commands.run(0, "account", "delete", "--data=" + data, HERE.value());
         assertFalse(Files.exists(records));
-        administration.undeleteAccount(HERE);
+        administration.run(new UndeleteAccount(HERE));
         assertEquals(summary(0, MESSAGES), run(0));
     }
 
@@ -299,7 +301,7 @@ class RemoteImportTest {
                 lines.stream().anyMatch(it -> it.startsWith("other: NOT COMPLETE: ")),
                 lines.toString());
         assertEquals(view(there), view(here));
-        administration.deleteAccount(other);
+        administration.run(new DeleteAccount(other, false));
     }
 
     @Test

@@ -127,10 +127,14 @@ public record Ledger(
         return Optional.empty();
     }
 
+    /** This ledger with a further account, and without the changes under way. */
+    public Ledger withAnother(Share share) {
+        return with(tally.replacing(new Share.None(), share), List.of());
+    }
+
     /** Why there is no room for a further account, whatever becomes of the changes under way. */
     public Optional<MailException> refusalOfAnother(Share share) {
-        return withoutReservations()
-                .refusalOf(with(tally.replacing(new Share.None(), share), List.of()));
+        return withoutReservations().refusalOf(withAnother(share));
     }
 
     private static BigInteger excess(BigInteger taken, Optional<Long> limit) {

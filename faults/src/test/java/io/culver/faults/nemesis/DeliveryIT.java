@@ -8,7 +8,7 @@ import io.culver.faults.storm.StormClock;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.NewAccount;
-import io.culver.standalone.administration.AccountUpload;
+import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;

@@ -1,5 +1,6 @@
 package io.culver.operations.access;
 
+import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.store.AccountDirectory;
@@ -41,11 +42,17 @@ public final class Access {
     private final AccountDirectory directory;
     private final NameForms forms;
     private final Administrators administrators;
+    private final ActingUsers actingUsers;
 
-    Access(AccountDirectory directory, NameForms forms, Administrators administrators) {
+    Access(
+            AccountDirectory directory,
+            NameForms forms,
+            Administrators administrators,
+            ActingUsers actingUsers) {
         this.directory = directory;
         this.forms = forms;
         this.administrators = administrators;
+        this.actingUsers = actingUsers;
     }
 
     /**
@@ -187,12 +194,16 @@ public final class Access {
         }
     }
 
-    /** Fails if the account is that of an administrator whom the caller may not change. */
+    /** Fails if the account has rights over others, and the caller may not change it. */
     public void requireUnprotected(Caller caller, AccountId account) {
-        if (!caller.rights().contains(Right.SYSTEM)
-                && !caller.owns(account)
-                && administrators.of(account).isPresent()) {
+        if (caller.rights().contains(Right.SYSTEM) || caller.owns(account)) {
+            return;
+        }
+        if (administrators.of(account).isPresent()) {
             throw denied("changing an administrator's account needs the right system");
+        }
+        if (actingUsers.contains(account)) {
+            throw denied("changing an account that acts for others needs the right system");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.operations.access;
 
+import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.login.Authenticator;
@@ -47,7 +48,12 @@ public final class AccessTopic implements Topic {
         var administrators = parts.add(new Administrators(registry, clock, random));
         var logins = parts.add(new ConsoleLogins(registry, store.grants(), clock, random));
         parts.add(new Callers(administrators, logins, store.directory()));
-        parts.add(new Access(store.directory(), parts.get(NameForms.class), administrators));
+        parts.add(
+                new Access(
+                        store.directory(),
+                        parts.get(NameForms.class),
+                        administrators,
+                        parts.get(ActingUsers.class)));
         parts.add(
                 new PasswordCheck(
                         parts.get(Throttle.class),

@@ -49,10 +49,20 @@ final class FileRun implements AccountFile.Visitor {
     private final List<Supplier<Optional<Refusal>>> waiting = new ArrayList<>();
     private final Set<LoginName> waitingNames = new HashSet<>();
 
+    /** The line before which progress was last reported. */
+    private long reported;
+
     /** What is done with each account. Called by several threads at once. */
     interface Step {
         /** Refuses the line with a {@link MailException}. */
         void take(long line, NewAccount account);
+
+        /**
+         * Whether all earlier lines must be done before this one. Called in the order of the file.
+         */
+        default boolean mustWait(NewAccount account) {
+            return false;
+        }
 
         /** Called for each line that is refused after it was read. */
         void refused(LoginName account, String reason);
@@ -126,7 +136,7 @@ final class FileRun implements AccountFile.Visitor {
                 Stream.concat(Stream.of(account.login()), account.aliases().stream())
                         .flatMap(it -> forms.of(it).stream())
                         .toList();
-        makeRoom(line, !Collections.disjoint(waitingNames, names));
+        makeRoom(line, step.mustWait(account) || !Collections.disjoint(waitingNames, names));
         waitingNames.addAll(names);
         waiting.add(() -> take(line, account));
     }
@@ -138,10 +148,13 @@ final class FileRun implements AccountFile.Visitor {
         waiting.add(() -> Optional.of(refusal));
     }
 
-    private void makeRoom(long line, boolean hasWaitingName) {
-        if (hasWaitingName || waiting.size() == AccountFileLimits.AT_ONCE) {
+    private void makeRoom(long line, boolean mustWait) {
+        if (mustWait || waiting.size() == AccountFileLimits.AT_ONCE) {
             takeWaiting();
-            progress.accept(refusals.soFar(lines, line - 1));
+            if (line > reported + AccountFileLimits.AT_ONCE / 2) {
+                reported = line;
+                progress.accept(refusals.soFar(lines, line - 1));
+            }
         }
     }
 

@@ -1,6 +1,8 @@
 package io.culver.operations.account;
 
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -11,8 +13,11 @@ import io.culver.operations.api.Audit;
 import io.culver.operations.api.Services;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -27,11 +32,21 @@ final class NewAccounts implements FileRun.Step {
     /** The names of the accounts that were added, each in the form that stands for all others. */
     private final Map<String, Earlier> earlier = new ConcurrentHashMap<>();
 
+    /** As if every line so far had added an account. */
+    private final DomainRoom leastRoom;
+
+    private final DomainRoom previewedRoom;
+
+    /** The domains whose last places the lines so far may have taken. */
+    private final Set<Optional<DomainName>> nearlyFull = new HashSet<>();
+
     private record Earlier(long line, Credential credential) {}
 
     NewAccounts(Services on, boolean isPreview) {
         this.on = on;
         this.isPreview = isPreview;
+        leastRoom = new DomainRoom(on.get(HostedDomains.class));
+        previewedRoom = new DomainRoom(on.get(HostedDomains.class));
     }
 
     long added() {
@@ -40,6 +55,16 @@ final class NewAccounts implements FileRun.Step {
 
     long existed() {
         return existed.get();
+    }
+
+    /** The last places of a domain go to the first lines, as the preview has said. */
+    @Override
+    public boolean mustWait(NewAccount account) {
+        Optional<DomainName> domain = on.get(NameForms.class).domainOf(account.login());
+        if (leastRoom.take(account).isPresent()) {
+            nearlyFull.add(domain);
+        }
+        return nearlyFull.contains(domain);
     }
 
     @Override
@@ -53,13 +78,25 @@ final class NewAccounts implements FileRun.Step {
             return;
         }
         names.forEach(this::requireNotEarlier);
-        if (!(isPreview ? on.accounts().wouldAdd(account) : on.accounts().add(account))) {
+        if (!(isPreview ? wouldAdd(account) : on.accounts().add(account))) {
             existed.incrementAndGet();
             return;
         }
         added.incrementAndGet();
         names.forEach(it -> earlier.put(key(it), new Earlier(line, account.credential())));
         log(account.login(), "");
+    }
+
+    private boolean wouldAdd(NewAccount account) {
+        if (!on.accounts().wouldAdd(account)) {
+            return false;
+        }
+        previewedRoom
+                .take(account)
+                .ifPresent(refusal -> {
+                    throw refusal;
+                });
+        return true;
     }
 
     private void requireNotEarlier(LoginName name) {

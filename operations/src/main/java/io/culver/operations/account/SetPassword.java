@@ -6,7 +6,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.operations.access.PasswordCheck;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.AsksForPassword;
 import io.culver.operations.api.Audit;
@@ -17,6 +16,7 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.login.OwnPassword;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,15 +49,7 @@ public record SetPassword(
                         text =
                                 "Removes the password. The user can log in by LDAP or by an access token.")
                 boolean none,
-        @Argument(
-                        isInCommand = false,
-                        text = "The present password, if the account is the caller's own.")
-                Optional<Secret> presentPassword,
-        @Argument(
-                        isInCommand = false,
-                        text =
-                                "With the present password: the one-time code, if the account has a second factor.")
-                Optional<Secret> code)
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<SetPassword.Changed>, AsksForPassword {
 
     public SetPassword {
@@ -84,13 +76,16 @@ public record SetPassword(
                 Optional.of(password),
                 Optional.empty(),
                 false,
-                Optional.empty(),
                 Optional.empty());
     }
 
     /** Changes the caller's own password. */
     public static SetPassword own(
             LoginName account, Secret password, Secret presentPassword, Optional<Secret> code) {
+        Secret whole =
+                Secret.of(
+                        TextForms.format(presentPassword)
+                                + code.map(TextForms::format).orElse("").replace(" ", ""));
         return new SetPassword(
                 Optional.of(account),
                 Optional.empty(),
@@ -98,8 +93,7 @@ public record SetPassword(
                 Optional.of(password),
                 Optional.empty(),
                 false,
-                Optional.of(presentPassword),
-                code);
+                Optional.of(whole));
     }
 
     @Override
@@ -148,7 +142,7 @@ public record SetPassword(
                         it -> progress.accept(result.apply(it))));
     }
 
-    /** A browser that was left open must not be enough to take an account over. */
+    /** A panel may pass on what its user has typed, and then relies on this check, too. */
     private void requirePresentPassword(DirectoryEntry entry, Services on) {
         if (!entry.hasPassword()) { // a password here would outlast the user's end in LDAP
             throw new MailException(
@@ -158,22 +152,7 @@ public record SetPassword(
         if (password.isEmpty()) {
             throw new MailException(MailError.INVALID, "arguments.password: missing");
         }
-        Secret present =
-                presentPassword.orElseThrow(() ->
-                        new MailException(MailError.INVALID, "arguments.presentPassword: missing"));
-        Secret whole =
-                Secret.of(
-                        TextForms.format(present)
-                                + code.map(TextForms::format).orElse("").replace(" ", ""));
-        try {
-            var _ = on.get(PasswordCheck.class).check(entry.login(), whole, on.caller());
-        } catch (MailException e) { // the caller's login has not ended, as this error would mean
-            throw e.error() == MailError.AUTHENTICATION_FAILED
-                    ? new MailException(
-                            MailError.PERMISSION_DENIED,
-                            "arguments.presentPassword: the password or the code is wrong")
-                    : e;
-        }
+        OwnPassword.check(on, entry, presentPassword);
     }
 
     @Override

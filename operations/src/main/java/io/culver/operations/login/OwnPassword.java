@@ -8,33 +8,36 @@ import io.culver.operations.access.PasswordCheck;
 import io.culver.operations.api.Services;
 import java.util.Optional;
 
-/** Keeps somebody who finds an open browser from changing the user's second factor. */
-final class OwnPassword {
-    static final String HELP =
+/** Keeps somebody who finds an open browser from changing the user's password or second factor. */
+public final class OwnPassword {
+    public static final String HELP =
             "For the caller's own account: its password, followed by a one-time code if it has codes.";
 
     private OwnPassword() {}
+
+    /** As {@link #check}, if the account is the caller's own. */
+    static void require(Services on, DirectoryEntry account, Optional<Secret> password) {
+        if (on.caller().owns(account.account())) {
+            check(on, account, password);
+        }
+    }
 
     /**
      * Fails with {@code INVALID} if it is missing, {@code PERMISSION_DENIED} if it is wrong, and
      * {@code LIMIT} after too many wrong ones.
      */
-    static void require(Services on, DirectoryEntry account, Optional<Secret> password) {
-        if (on.caller().owns(account.account())) {
-            Secret given =
-                    password.orElseThrow(() ->
-                            new MailException(
-                                    MailError.INVALID, "arguments.presentPassword: missing"));
-            try {
-                var _ = on.get(PasswordCheck.class).check(account.login(), given, on.caller());
-            } catch (
-                    MailException e) { // the caller's login has not ended, as this error would mean
-                throw e.error() == MailError.AUTHENTICATION_FAILED
-                        ? new MailException(
-                                MailError.PERMISSION_DENIED,
-                                "arguments.presentPassword: the password or the code is wrong")
-                        : e;
-            }
+    public static void check(Services on, DirectoryEntry account, Optional<Secret> password) {
+        Secret given =
+                password.orElseThrow(() ->
+                        new MailException(MailError.INVALID, "arguments.presentPassword: missing"));
+        try {
+            var _ = on.get(PasswordCheck.class).check(account.login(), given, on.caller());
+        } catch (MailException e) { // the caller's login has not ended, as this error would mean
+            throw e.error() == MailError.AUTHENTICATION_FAILED
+                    ? new MailException(
+                            MailError.PERMISSION_DENIED,
+                            "arguments.presentPassword: the password or the code is wrong")
+                    : e;
         }
     }
 }

@@ -5,9 +5,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount;
 import io.culver.model.Secret;
+import io.culver.operations.account.DeleteAccount;
 import io.culver.perf.day.Crew;
 import io.culver.perf.day.Login;
-import io.culver.standalone.administration.AccountUpload;
+import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.ListedAccount;
 import io.grpc.StatusRuntimeException;
@@ -116,7 +117,10 @@ final class LoadAccounts {
                             names.size(),
                             REMOVED_AT_ONCE,
                             index -> {
-                                client.deleteAccountNow(new LoginName(names.get(index)));
+                                var _ =
+                                        client.run(
+                                                new DeleteAccount(
+                                                        new LoginName(names.get(index)), true));
                                 onRemoved.run();
                             });
                 });

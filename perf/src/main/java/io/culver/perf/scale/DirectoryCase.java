@@ -1,6 +1,7 @@
 package io.culver.perf.scale;
 
 import io.culver.model.LoginName;
+import io.culver.operations.account.DeleteAccount;
 import io.culver.perf.server.ClusterNode;
 import io.culver.perf.server.CqlTraffic;
 import io.culver.perf.server.CulverCluster;
@@ -79,7 +80,7 @@ final class DirectoryCase {
         trial.step("writing " + Findings.number(accounts) + " accounts");
         trial.keyspaces().addLogins(cluster.keyspace(), accounts - INDEXES + 1);
         try (var administration = cluster.administration()) {
-            administration.deleteAccount(new LoginName(Accounts.login(0)));
+            var _ = administration.run(new DeleteAccount(new LoginName(Accounts.login(0)), false));
         }
 
         trial.step("a search node checks for deleted accounts");

@@ -2,7 +2,7 @@ package io.culver.perf.server;
 
 import io.culver.model.LoginName;
 import io.culver.model.NewAccount;
-import io.culver.standalone.administration.AccountUpload;
+import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import java.nio.file.Path;
 import java.util.List;

@@ -6,12 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.NewAccount.Credential;
-import io.culver.model.Quota;
-import io.culver.model.QuotaResource;
-import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
-import io.culver.operations.account.UndeleteAccount;
 import io.culver.operations.api.Operation;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.proto.IdCodec;
@@ -21,31 +16,20 @@ import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.BackUpRequest;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
-import io.culver.proto.mailbox.v1.FindAccountResponse;
 import io.culver.proto.mailbox.v1.ListAccountsRequest;
 import io.culver.proto.mailbox.v1.ListAccountsResponse;
-import io.culver.proto.mailbox.v1.MailboxesGrpc;
-import io.culver.proto.mailbox.v1.QuotaRequest;
-import io.culver.proto.mailbox.v1.RenewUidValidityRequest;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
-import io.culver.proto.mailbox.v1.SetQuotaRequest;
-import io.culver.proto.mailbox.v1.SetRetentionRequest;
 import io.culver.standalone.administration.netty.LocalConnection;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -108,111 +92,11 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
                 ServiceCalls.change(() -> calls().addAccount(request)).getAccountId());
     }
 
-    public void setPassword(LoginName login, Secret password) {
-        setPassword(login, new Credential.Password(password));
-    }
-
-    /** Sets a password, also by the hash of another system. */
-    public void setPassword(LoginName login, Credential credential) {
-        var request = SetPasswordRequest.newBuilder().setLogin(login.value());
-        switch (credential) {
-            case Credential.Password(var secret) ->
-                    request.setPassword(ByteString.copyFrom(secret.reveal()));
-            case Credential.Hash(var written) -> request.setPasswordHash(written);
-        }
-        var _ = ServiceCalls.change(() -> calls().setPassword(request.build()));
-    }
-
-    /** Removes the account's password. Other identity sources can still accept logins. */
-    public void removePassword(LoginName login) {
-        setPassword(login, new Credential.Hash("*"));
-    }
-
-    /** Sets the limits of these resources. Those of other resources stay. */
-    public void setQuota(LoginName login, Map<QuotaResource, QuotaSetting> settings) {
-        var request =
-                SetQuotaRequest.newBuilder()
-                        .setLogin(login.value())
-                        .addAllSettings(QuotaCodec.encode(settings))
-                        .build();
-        var _ = ServiceCalls.change(() -> calls().setQuota(request));
-    }
-
-    /** The account's usage and limits. */
-    public Quota quota(LoginName login) {
-        var request =
-                QuotaRequest.newBuilder().setAccountId(IdCodec.encode(findAccount(login))).build();
-        return QuotaCodec.decode(ServiceCalls.read(() -> mailboxCalls().quota(request)));
-    }
-
-    /**
-     * Sets how long the history and deleted mail of an account are kept.
-     *
-     * @param period absent: as long as those of other accounts
-     */
-    public void setRetention(LoginName login, Optional<Duration> period) {
-        var request = SetRetentionRequest.newBuilder().setLogin(login.value());
-        period.ifPresent(it -> request.setPeriod(it.toMillis()));
-        var _ = ServiceCalls.change(() -> calls().setRetention(request.build()));
-    }
-
-    /**
-     * How long the history and deleted mail of an account are kept. Fails with {@code
-     * UNIMPLEMENTED} if the running Culver is an earlier version.
-     */
-    public Duration retention(LoginName login) {
-        FindAccountResponse found = find(login);
-        if (!found.hasRetention()) {
-            throw Status.UNIMPLEMENTED.asRuntimeException();
-        }
-        return Duration.ofMillis(found.getRetention());
-    }
-
-    /** Gives all mailboxes a new UIDVALIDITY, so that mail programs load them anew. */
-    public void renewUidValidity(LoginName login) {
-        var request = RenewUidValidityRequest.newBuilder().setLogin(login.value()).build();
-        var _ = ServiceCalls.change(() -> calls().renewUidValidity(request));
-    }
-
-    public void deleteAccount(LoginName login) {
-        var request = DeleteAccountRequest.newBuilder().setLogin(login.value()).build();
-        var _ = ServiceCalls.change(() -> calls().deleteAccount(request));
-    }
-
-    /** Deletes an account with all its mail at once. */
-    public void deleteAccountNow(LoginName login) {
-        var request = DeleteAccountRequest.newBuilder().setLogin(login.value()).setNow(true);
-        var _ =
-                ServiceCalls.change(() ->
-                        AdministrationGrpc.newBlockingStub(channel)
-                                .withDeadlineAfter(ServiceCalls.SILENCE)
-                                .deleteAccount(request.build()));
-    }
-
-    public void undeleteAccount(LoginName login) {
-        var _ = new OperationsClient(channel).run(new UndeleteAccount(login));
-    }
-
     @Override
     public AccountId findAccount(LoginName login) {
-        return IdCodec.accountId(find(login).getAccountId());
-    }
-
-    private FindAccountResponse find(LoginName login) {
         var request = FindAccountRequest.newBuilder().setLogin(login.value()).build();
-        return ServiceCalls.read(() -> calls().findAccount(request));
-    }
-
-    /** The account with this login name or alias, with its quota. */
-    public ListedAccount show(LoginName login) {
-        FindAccountResponse found = find(login);
-        return new ListedAccount(
-                found.getLogin(),
-                IdCodec.accountId(found.getAccountId()),
-                found.getAliasesList(),
-                found.getDisabled(),
-                time(found.hasLastLogin(), found.getLastLogin()),
-                Optional.of(quota(login)));
+        return IdCodec.accountId(
+                ServiceCalls.read(() -> calls().findAccount(request)).getAccountId());
     }
 
     /** The login names of all accounts, in alphabetical order. */
@@ -278,10 +162,6 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
 
     private AdministrationGrpc.AdministrationBlockingStub calls() {
         return AdministrationGrpc.newBlockingStub(channel).withDeadlineAfter(ServiceCalls.DEADLINE);
-    }
-
-    private MailboxesGrpc.MailboxesBlockingStub mailboxCalls() {
-        return MailboxesGrpc.newBlockingStub(channel).withDeadlineAfter(ServiceCalls.DEADLINE);
     }
 
     @Override

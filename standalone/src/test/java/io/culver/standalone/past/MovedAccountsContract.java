@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
+import io.culver.operations.account.UndeleteAccount;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.upkeep.VerifyAccounts;
 import io.culver.standalone.Culver;
@@ -44,7 +45,7 @@ abstract class MovedAccountsContract {
         try (CulverServer source = serve(old, Map.of("culver.store", "embedded"));
                 CulverServer target = serve(next, store())) {
             try (AdministrationClient administration = AdministrationClient.open(old)) {
-                administration.undeleteAccount(new LoginName(PastMail.CAROL));
+                administration.run(new UndeleteAccount(new LoginName(PastMail.CAROL)));
             }
             assertEquals(
                     0, Culver.run("account", "move", "--all", "--data=" + old, "--to=" + next));

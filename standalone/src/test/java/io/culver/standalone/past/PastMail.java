@@ -9,6 +9,7 @@ import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.past.RestoreMailboxes;
 import io.culver.sample.MailGenerator;
 import io.culver.sample.MailShape;
+import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
@@ -78,13 +79,14 @@ final class PastMail {
     void fill() {
         for (String login : LOGINS) {
             administration.addAccount(new LoginName(login), Secret.of(FIRST_PASSWORD));
-            administration.setPassword(new LoginName(login), Secret.of(password(login)));
-            administration.setQuota(
-                    new LoginName(login),
-                    Map.of(
-                            QuotaResource.STORAGE, new QuotaSetting.AtMost(100_000_000),
-                            QuotaResource.MAILBOX, new QuotaSetting.AtMost(500),
-                            QuotaResource.MESSAGE, new QuotaSetting.Unlimited()));
+            new EarlierCalls(administration).setPassword(new LoginName(login), password(login));
+            new EarlierCalls(administration)
+                    .setQuota(
+                            new LoginName(login),
+                            Map.of(
+                                    QuotaResource.STORAGE, new QuotaSetting.AtMost(100_000_000),
+                                    QuotaResource.MAILBOX, new QuotaSetting.AtMost(500),
+                                    QuotaResource.MESSAGE, new QuotaSetting.Unlimited()));
         }
         try (ImapClient alice = logIn(server, ALICE)) {
             everyChange(alice);

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
 import io.culver.model.LoginName;
+import io.culver.operations.account.UndeleteAccount;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.upkeep.VerifyAccounts;
+import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.EarlierVersion;
@@ -135,7 +137,7 @@ class PastStoresIT {
                 administration -> {
                     new PastMail(imap, administration).restore();
                     Files.write(shown, ShownMail.ofAll(imap, administration));
-                    administration.deleteAccount(new LoginName(PastMail.CAROL));
+                    new EarlierCalls(administration).deleteAccount(new LoginName(PastMail.CAROL));
                 });
     }
 
@@ -157,7 +159,7 @@ class PastStoresIT {
     private void assertShownAsBefore(Path shown) throws IOException, InterruptedException {
         try (var _ = CulverProcess.start("serve", "--config=" + config);
                 AdministrationClient administration = AdministrationClient.open(data)) {
-            administration.undeleteAccount(new LoginName(PastMail.CAROL));
+            administration.run(new UndeleteAccount(new LoginName(PastMail.CAROL)));
             assertIterableEquals(Files.readAllLines(shown), ShownMail.ofAll(imap, administration));
             List<String> differences = new ArrayList<>();
             for (String login : PastMail.LOGINS) {

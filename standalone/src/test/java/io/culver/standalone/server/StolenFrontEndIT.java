@@ -18,6 +18,7 @@ import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
+import io.culver.operations.account.SetPassword;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
@@ -323,7 +324,7 @@ class StolenFrontEndIT {
         long begin;
         try (AdministrationClient client = operator(1)) {
             begin = System.nanoTime();
-            client.setPassword(new LoginName(login), Secret.of("battery staple"));
+            client.run(SetPassword.of(new LoginName(login), Secret.of("battery staple")));
         }
         for (ImapClient session : sessions) {
             assertEquals("* BYE Password was changed; log in again", session.read().text());

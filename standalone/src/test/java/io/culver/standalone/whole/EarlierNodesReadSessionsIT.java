@@ -11,6 +11,7 @@ import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.VerifyAccountRequest;
+import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.EarlierVersion;
@@ -61,8 +62,10 @@ class EarlierNodesReadSessionsIT {
                 oldClient.command("CREATE x3").orThrow();
                 try (var administration = administration(oldNode)) {
                     assertTrue(history(administration).getLast().endsWith("create \"x3\" 0"));
-                    administration.setQuota(
-                            ALICE, Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(100)));
+                    new EarlierCalls(administration)
+                            .setQuota(
+                                    ALICE,
+                                    Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(100)));
                     assertEquals(List.of(), differences(administration));
                 }
                 var _ = old.stop(); // writes a checkpoint

@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Secret;
+import io.culver.standalone.EarlierCalls;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
@@ -70,7 +71,7 @@ final class ProcessHost implements TranscriptHost {
         limits.forEach((resource, amount) ->
                 settings.put(QuotaResource.valueOf(resource), new QuotaSetting.AtMost(amount)));
         try (AdministrationClient client = AdministrationClient.open(data)) {
-            client.setQuota(new LoginName(login()), settings);
+            new EarlierCalls(client).setQuota(new LoginName(login()), settings);
         }
     }
 

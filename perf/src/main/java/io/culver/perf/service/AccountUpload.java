@@ -1,4 +1,4 @@
-package io.culver.standalone.administration;
+package io.culver.perf.service;
 
 import io.culver.model.NewAccount;
 import io.culver.proto.NewAccountCodec;
@@ -6,10 +6,11 @@ import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountsRequest;
 import io.culver.proto.mailbox.v1.AddAccountsResponse;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
+import io.culver.standalone.administration.AdministrationClient;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Adds accounts of another system, many with each call. */
+/** Adds many accounts, by a call that earlier versions have, too. */
 public final class AccountUpload {
     /**
      * As many as the service adds at once: a busy one hashes their passwords within the deadline.
