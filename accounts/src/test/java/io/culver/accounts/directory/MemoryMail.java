@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Stands for the mail of accounts, of which it knows only whether it is open. */
-final class MemoryMail implements MailLifecycle {
+public final class MemoryMail implements MailLifecycle {
     private static final Duration RETENTION = Duration.ofDays(14);
 
     private final Set<AccountId> open = ConcurrentHashMap.newKeySet();
@@ -20,7 +20,7 @@ final class MemoryMail implements MailLifecycle {
             new ConcurrentHashMap<>();
     private final Clock clock;
 
-    MemoryMail(Clock clock) {
+    public MemoryMail(Clock clock) {
         this.clock = clock;
     }
 
@@ -28,6 +28,11 @@ final class MemoryMail implements MailLifecycle {
     public void create(AccountId account, Map<QuotaResource, QuotaSetting> quota) {
         open.add(account);
         quotas.put(account, quota);
+    }
+
+    /** The number of accounts whose mail is open. */
+    public int count() {
+        return open.size();
     }
 
     @Override

@@ -53,6 +53,30 @@ public abstract class AccountDirectoryContract {
     }
 
     @Test
+    void pagesHaveEachAccountOnceAlsoIfItIsRenamed() {
+        List<DirectoryEntry> entries = Stream.generate(AccountDirectoryContract::newEntry).limit(12).toList();
+        entries.forEach(directory()::add);
+        DirectoryEntry gone = newEntry();
+        directory().add(gone);
+        directory().delete(gone.login(), TIME);
+        List<AccountId> listed = new ArrayList<>();
+        Optional<LoginName> after = Optional.empty();
+        do {
+            AccountDirectory.Page page = directory().page(after, 5);
+            assertTrue(page.entries().size() <= 5);
+            for (AccountDirectory.Page.Entry it : page.entries()) {
+                listed.add(it.entry().account());
+                if (entries.contains(it.entry())) {
+                    assertEquals(Outcome.DONE, directory().replace(it.entry(), it.entry().with(newLogin(), Set.of())));
+                }
+            }
+            after = page.next();
+        } while (after.isPresent());
+        entries.forEach(it -> assertEquals(1, Collections.frequency(listed, it.account())));
+        assertFalse(listed.contains(gone.account()));
+    }
+
+    @Test
     void doesNotFindUnknownNames() {
         assertEquals(Optional.empty(), find(newLogin()));
     }

@@ -1,5 +1,6 @@
 package io.culver.operations.domain;
 
+import io.culver.operations.account.QuotaAmount;
 import io.culver.accounts.domain.DomainSettings;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.model.DomainName;
@@ -26,16 +27,20 @@ public record AddDomain(
         @Argument(option = "--display-name", label = "TEXT", text = DomainChange.DISPLAY_NAME)
                 Optional<String> displayName,
         @Argument(option = "--storage", label = "OCTETS", text = DomainChange.STORAGE)
-                Optional<Amount> storage,
+                Optional<QuotaAmount> storage,
         @Argument(option = "--messages", label = "COUNT", text = DomainChange.MESSAGES)
-                Optional<Amount> messages,
+                Optional<QuotaAmount> messages,
         @Argument(option = "--mailboxes", label = "COUNT", text = DomainChange.MAILBOXES)
-                Optional<Amount> mailboxes,
+                Optional<QuotaAmount> mailboxes,
         @Argument(option = "--max-accounts", label = "COUNT", text = DomainChange.MAX_ACCOUNTS)
-                Optional<Amount> maxAccounts,
+                Optional<QuotaAmount> maxAccounts,
         @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
-                Optional<Amount> maxStorage)
+                Optional<QuotaAmount> maxStorage)
         implements Operation<Domain> {
+    public AddDomain {
+        var _ = DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+    }
+
     @Override
     public Audit audit() {
         return Audit.of("add-domain").withDomain(domain);

@@ -1,5 +1,6 @@
 package io.culver.operations.domain;
 
+import io.culver.operations.account.QuotaAmount;
 import io.culver.accounts.domain.DomainSettings;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
@@ -29,18 +30,14 @@ record DomainChange(
      */
     static DomainChange of(
             Optional<String> displayName,
-            Optional<Amount> storage,
-            Optional<Amount> messages,
-            Optional<Amount> mailboxes,
-            Optional<Amount> maxAccounts,
-            Optional<Amount> maxStorage) {
-        Map<QuotaResource, QuotaSetting> quota = new EnumMap<>(QuotaResource.class);
-        storage.ifPresent(it -> quota.put(QuotaResource.STORAGE, it.of(QuotaResource.STORAGE)));
-        messages.ifPresent(it -> quota.put(QuotaResource.MESSAGE, it.of(QuotaResource.MESSAGE)));
-        mailboxes.ifPresent(it -> quota.put(QuotaResource.MAILBOX, it.of(QuotaResource.MAILBOX)));
+            Optional<QuotaAmount> storage,
+            Optional<QuotaAmount> messages,
+            Optional<QuotaAmount> mailboxes,
+            Optional<QuotaAmount> maxAccounts,
+            Optional<QuotaAmount> maxStorage) {
         return new DomainChange(
                 displayName,
-                quota,
+                QuotaAmount.settings(storage, messages, mailboxes),
                 maxAccounts.map(it -> it.of(QuotaResource.MAILBOX)),
                 maxStorage.map(it -> it.of(QuotaResource.STORAGE)));
     }

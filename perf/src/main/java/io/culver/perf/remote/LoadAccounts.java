@@ -1,5 +1,9 @@
 package io.culver.perf.remote;
 
+import io.culver.operations.api.Pages;
+import io.culver.model.DomainName;
+import io.culver.operations.listing.ListAccounts;
+import java.util.Optional;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -10,7 +14,6 @@ import io.culver.perf.day.Crew;
 import io.culver.perf.day.Login;
 import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
-import io.culver.standalone.administration.ListedAccount;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.List;
@@ -108,8 +111,8 @@ final class LoadAccounts {
                 "remove the accounts",
                 client -> {
                     List<String> names =
-                            client.accounts(key.domain(), false, false).stream()
-                                    .map(ListedAccount::login)
+                            Pages.joined(ListAccounts.of(Optional.of(new DomainName(key.domain()))), client::run).accounts().stream()
+                                    .map(it -> it.account().value())
                                     .filter(key::names)
                                     .toList();
                     Runnable onRemoved = ticker.count("removing accounts", names.size());

@@ -1,5 +1,8 @@
 package io.culver.standalone.administration;
 
+import io.culver.operations.api.Pages;
+import io.culver.operations.listing.ListAccounts;
+import io.culver.operations.listing.ListedAccount;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.model.AccountId;
@@ -101,46 +104,7 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
 
     /** The login names of all accounts, in alphabetical order. */
     public List<String> logins() {
-        return accounts("", false, false).stream().map(ListedAccount::login).toList();
-    }
-
-    /**
-     * Accounts in alphabetical order.
-     *
-     * @param domain selects accounts whose login name is in this domain; all if empty
-     * @param hasLogins whether to read the last logins
-     * @param hasQuotas whether to read the quotas, which takes long if there are many accounts
-     */
-    public List<ListedAccount> accounts(String domain, boolean hasLogins, boolean hasQuotas) {
-        var request =
-                ListAccountsRequest.newBuilder()
-                        .setDomain(domain)
-                        .setLastLogin(hasLogins)
-                        .setQuota(hasQuotas)
-                        .build();
-        List<ListedAccount> accounts = new ArrayList<>();
-        Responses.takeAll(
-                AdministrationGrpc.newBlockingV2Stub(channel).listAccounts(request),
-                ServiceCalls.SILENCE,
-                it -> accounts.add(listed(it)));
-        accounts.sort(Comparator.comparing(ListedAccount::login));
-        return accounts;
-    }
-
-    private static Optional<Instant> time(boolean isPresent, long milliseconds) {
-        return isPresent ? Optional.of(Instant.ofEpochMilli(milliseconds)) : Optional.empty();
-    }
-
-    private static ListedAccount listed(ListAccountsResponse response) {
-        return new ListedAccount(
-                response.getLogin(),
-                IdCodec.accountId(response.getAccountId()),
-                response.getAliasesList(),
-                response.getDisabled(),
-                time(response.hasLastLogin(), response.getLastLogin()),
-                response.hasQuota()
-                        ? Optional.of(QuotaCodec.decode(response.getQuota()))
-                        : Optional.empty());
+        return Pages.joined(ListAccounts.of(Optional.empty()), this::run).accounts().stream().map(it -> it.account().value()).sorted().toList();
     }
 
     /**
