@@ -3,32 +3,34 @@ package io.culver.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import io.culver.model.QuotaResource;
-import io.culver.model.DomainName;
-import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.operations.domain.ListDomains;
-import java.util.function.Supplier;
-import io.culver.model.AccountId;
-import org.junit.jupiter.api.AfterEach;
-import io.culver.operations.api.Services;
-import io.culver.model.QuotaSetting;
-import io.culver.mailbox.store.Store;
-import java.util.Optional;
-import org.junit.jupiter.api.Test;
-import io.culver.testkit.Eventually;
-import java.util.Map;
-import io.culver.operations.listing.FindAccounts;
-import io.culver.model.LoginName;
-import io.culver.mailbox.upkeep.MailSettings;
-import io.culver.operations.domain.Domain;
-import io.culver.model.MailException;
+
 import io.culver.accounts.domain.DomainSettings;
-import io.culver.model.MailError;
-import io.culver.operations.account.QuotaAmount;
-import io.culver.operations.domain.ChangeDomain;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.List;
 import io.culver.accounts.domains.HostedDomains;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.operations.account.QuotaAmount;
+import io.culver.operations.api.Services;
+import io.culver.operations.domain.ChangeDomain;
+import io.culver.operations.domain.Domain;
+import io.culver.operations.domain.ListDomains;
+import io.culver.operations.listing.FindAccounts;
+import io.culver.testkit.Eventually;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 /** What the administrators of one domain can do with it, at two nodes. */
 class DomainAdministratorsTest {
     private static final DomainName OWN = new DomainName("own.example");
@@ -41,7 +43,13 @@ class DomainAdministratorsTest {
     @BeforeEach
     void addDomains() {
         HostedDomains domains = on.get(HostedDomains.class);
-        domains.add(OWN, new DomainSettings("", Map.of(QuotaResource.STORAGE, new QuotaSetting.AtMost(1024)), Optional.empty(), Optional.of(2048L)));
+        domains.add(
+                OWN,
+                new DomainSettings(
+                        "",
+                        Map.of(QuotaResource.STORAGE, new QuotaSetting.AtMost(1024)),
+                        Optional.empty(),
+                        Optional.of(2048L)));
         domains.add(new DomainName("foreign.example"), DomainSettings.NONE);
         var _ = on.accounts().findOrAdd(ADA);
     }
@@ -53,7 +61,14 @@ class DomainAdministratorsTest {
     }
 
     private static ChangeDomain change(String storage, Optional<String> maxAccounts) {
-        return new ChangeDomain(OWN, Optional.of("Own"), Optional.of(new QuotaAmount(storage)), Optional.empty(), Optional.empty(), maxAccounts.map(QuotaAmount::new), Optional.empty());
+        return new ChangeDomain(
+                OWN,
+                Optional.of("Own"),
+                Optional.of(new QuotaAmount(storage)),
+                Optional.empty(),
+                Optional.empty(),
+                maxAccounts.map(QuotaAmount::new),
+                Optional.empty());
     }
 
     @Test
@@ -61,16 +76,29 @@ class DomainAdministratorsTest {
         Domain changed = change("2K", Optional.empty()).run(on);
         assertEquals(Optional.of(2048L), changed.allottedStorage());
         assertEquals(Optional.of("Own"), changed.displayName());
-        Map.of(change("3K", Optional.empty()), MailError.LIMIT, change("default", Optional.empty()), MailError.INVALID, change("2K", Optional.of("9")), MailError.PERMISSION_DENIED)
-                .forEach((change, error) -> assertEquals(error, assertThrows(MailException.class, () -> change.run(on)).error()));
-        assertEquals(List.of(changed), new ListDomains(Optional.empty(), Optional.empty()).run(on).domains());
+        Map.of(
+                        change("3K", Optional.empty()),
+                        MailError.LIMIT,
+                        change("default", Optional.empty()),
+                        MailError.INVALID,
+                        change("2K", Optional.of("9")),
+                        MailError.PERMISSION_DENIED)
+                .forEach((change, error) ->
+                        assertEquals(
+                                error,
+                                assertThrows(MailException.class, () -> change.run(on)).error()));
+        assertEquals(
+                List.of(changed),
+                new ListDomains(Optional.empty(), Optional.empty()).run(on).domains());
     }
 
     @Test
     void findNoNameOfAnotherDomain() {
         on.accounts().names().addAlias(ADA, new LoginName("secret@foreign.example"));
         var _ = on.accounts().findOrAdd(new LoginName("eve@foreign.example"));
-        on.accounts().names().addAlias(new LoginName("eve@foreign.example"), new LoginName("guest@own.example"));
+        on.accounts()
+                .names()
+                .addAlias(new LoginName("eve@foreign.example"), new LoginName("guest@own.example"));
         for (String text : List.of("secret", "secret@foreign.example", "foreign", "guest")) {
             var find = new FindAccounts(text, Optional.empty(), Optional.empty(), Optional.empty());
             assertEquals(List.of(), find.run(on).accounts(), text);
@@ -83,10 +111,22 @@ class DomainAdministratorsTest {
         try (var other = new BareNode(store)) {
             Services there = other.operator();
             AccountId ada = there.accounts().find(ADA);
-            Supplier<Optional<Long>> quota = () -> there.get(MailSettings.class).quota(ada).limits().of(QuotaResource.STORAGE);
+            Supplier<Optional<Long>> quota =
+                    () ->
+                            there.get(MailSettings.class)
+                                    .quota(ada)
+                                    .limits()
+                                    .of(QuotaResource.STORAGE);
             assertEquals(Optional.of(1024L), quota.get());
             var _ = change("2K", Optional.empty()).run(on);
-            assertEquals(MailError.LIMIT, assertThrows(MailException.class, () -> there.accounts().findOrAdd(new LoginName("bob@own.example"))).error());
+            assertEquals(
+                    MailError.LIMIT,
+                    assertThrows(
+                                    MailException.class,
+                                    () ->
+                                            there.accounts()
+                                                    .findOrAdd(new LoginName("bob@own.example")))
+                            .error());
             Eventually.eventually(() -> quota.get().equals(Optional.of(2048L)));
         }
     }

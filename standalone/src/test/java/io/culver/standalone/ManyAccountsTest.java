@@ -1,67 +1,51 @@
 package io.culver.standalone;
 
-import io.culver.operations.api.Pages;
-import io.culver.accounts.store.Registry;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import io.grpc.inprocess.InProcessChannelBuilder;
-import io.culver.model.DomainName;
-import io.culver.accounts.store.AccountStore;
-import io.grpc.ManagedChannel;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
-import io.culver.mailbox.store.AccountLog;
-import java.util.ArrayList;
-import java.util.Set;
-import io.culver.accounts.store.DirectoryEntry;
-import io.culver.operations.listing.ListingLimits;
-import io.culver.accounts.limits.DomainLimits;
-import io.culver.accounts.store.PasswordHash;
-import java.time.Clock;
-import java.util.Optional;
-import org.junit.jupiter.api.AfterAll;
-import io.culver.model.DataSize;
-import io.culver.model.AccountId;
-import io.culver.operations.access.AccessTopic;
-import io.culver.mailbox.MailboxServiceConfig;
-import io.culver.model.MailException;
-import io.culver.model.LoginName;
-import org.junit.jupiter.api.BeforeAll;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.culver.operations.listing.ListAccounts;
-import io.culver.mailbox.store.embedded.EmbeddedStore;
-import io.culver.proto.routing.Nodes;
-import java.util.stream.IntStream;
-import io.culver.operations.listing.FindAccounts;
+
 import io.culver.accounts.domain.DomainSettings;
-import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.accounts.store.LoginHistories;
-import io.culver.operations.api.Operation;
-import io.culver.mailbox.MailboxService;
-import org.junit.jupiter.api.Test;
 import io.culver.accounts.domains.HostedDomains;
-import org.junit.jupiter.api.io.TempDir;
-import io.culver.operations.api.Services;
-import java.util.Random;
-import io.culver.accounts.AccountsConfig;
-import io.culver.storage.embedded.EmbeddedConfig;
-import io.culver.operations.api.Paged;
-import java.nio.file.Path;
-import java.util.concurrent.atomic.AtomicLong;
-import io.opentelemetry.api.OpenTelemetry;
-import java.lang.reflect.Proxy;
-import io.culver.model.MailError;
-import java.util.stream.Gatherers;
+import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.model.QuotaLimits;
-import java.util.List;
-import io.culver.operations.api.Parts;
-import java.time.Instant;
-import java.util.UUID;
-import io.culver.operations.api.Right;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.LoginHistories;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.Paged;
+import io.culver.operations.api.Pages;
+import io.culver.operations.api.Services;
+import io.culver.operations.listing.FindAccounts;
+import io.culver.operations.listing.ListAccounts;
+import io.culver.operations.listing.ListingLimits;
+import io.culver.storage.embedded.EmbeddedConfig;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What lists read of an embedded store with 100,000 accounts. */
 class ManyAccountsTest {
@@ -82,7 +66,13 @@ class ManyAccountsTest {
     @BeforeAll
     static void start() {
         store = EmbeddedStore.open(EmbeddedConfig.in(data));
-        assertTrue(IntStream.range(0, ACCOUNTS).boxed().gather(Gatherers.mapConcurrent(256, i -> store.accounts().directory().add(entry(i)))).allMatch(it -> it));
+        assertTrue(
+                IntStream.range(0, ACCOUNTS)
+                        .boxed()
+                        .gather(
+                                Gatherers.mapConcurrent(
+                                        256, i -> store.accounts().directory().add(entry(i))))
+                        .allMatch(it -> it));
         node = new BareNode(counting(store));
         operator = node.operator();
         assertReadsTheDirectoryUntilThereIsAnIndex();
@@ -90,28 +80,64 @@ class ManyAccountsTest {
 
     /** The small domain is spread over the directory. Each thousandth account is disabled. */
     private static DirectoryEntry entry(int i) {
-        String domain = i % (ACCOUNTS / SMALL_ACCOUNTS) == 1 ? SMALL.value() : i % (ACCOUNTS / 20) == 2 ? OTHER.value() : "large.example";
-        return new DirectoryEntry(new LoginName("user%06d@%s".formatted(i, domain)), new AccountId(UUID.randomUUID()), PasswordHash.NONE).withDisabled(i % 1000 == 0);
+        String domain =
+                i % (ACCOUNTS / SMALL_ACCOUNTS) == 1
+                        ? SMALL.value()
+                        : i % (ACCOUNTS / 20) == 2 ? OTHER.value() : "large.example";
+        return new DirectoryEntry(
+                        new LoginName("user%06d@%s".formatted(i, domain)),
+                        new AccountId(UUID.randomUUID()),
+                        PasswordHash.NONE)
+                .withDisabled(i % 1000 == 0);
     }
 
     private static Store counting(Store all) {
         AccountStore accounts = all.accounts();
-        return new Store(counting(AccountLog.class, all.accountLog()), all.snapshots(), all.messages(), all.blobs(), all.indexManifests(), all.parcels(), all.retentions(), all.uidls(), all.expiries(), all.positions(),
-                new AccountStore(counting(AccountDirectory.class, accounts.directory()), accounts.credentials(), counting(LoginHistories.class, accounts.logins()), accounts.grants(), accounts.sharing(), counting(Registry.class, accounts.registry())),
-                all.backup(), all.lostChanges(), all.layout(), () -> {});
+        return new Store(
+                counting(AccountLog.class, all.accountLog()),
+                all.snapshots(),
+                all.messages(),
+                all.blobs(),
+                all.indexManifests(),
+                all.parcels(),
+                all.retentions(),
+                all.uidls(),
+                all.expiries(),
+                all.positions(),
+                new AccountStore(
+                        counting(AccountDirectory.class, accounts.directory()),
+                        accounts.credentials(),
+                        counting(LoginHistories.class, accounts.logins()),
+                        accounts.grants(),
+                        accounts.sharing(),
+                        counting(Registry.class, accounts.registry())),
+                all.backup(),
+                all.lostChanges(),
+                all.layout(),
+                () -> {});
     }
 
     private static <T> T counting(Class<T> port, T stored) {
-        return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, (_, method, arguments) -> {
-            assertFalse(method.getName().startsWith("forEach"), "a list reads all accounts");
-            Object result = method.invoke(stored, arguments);
-            reads.addAndGet(switch (result) {
-                case AccountDirectory.Page page -> page.entries().size();
-                case List<?> rows -> Math.max(1, rows.size());
-                case null, default -> arguments[0] instanceof List<?> keys ? keys.size() : 1;
-            });
-            return result;
-        }));
+        return port.cast(
+                Proxy.newProxyInstance(
+                        port.getClassLoader(),
+                        new Class<?>[] {port},
+                        (_, method, arguments) -> {
+                            assertFalse(
+                                    method.getName().startsWith("forEach"),
+                                    "a list reads all accounts");
+                            Object result = method.invoke(stored, arguments);
+                            reads.addAndGet(
+                                    switch (result) {
+                                        case AccountDirectory.Page page -> page.entries().size();
+                                        case List<?> rows -> Math.max(1, rows.size());
+                                        case null, default ->
+                                                arguments[0] instanceof List<?> keys
+                                                        ? keys.size()
+                                                        : 1;
+                                    });
+                            return result;
+                        }));
     }
 
     @AfterAll
@@ -120,52 +146,86 @@ class ManyAccountsTest {
         store.close();
     }
 
-
     /** All pages, each of which may read about this many rows: the node also checks quotas. */
-    private static <R extends Record> List<R> pages(Operation<R> first, Services on, int mostReads) {
+    private static <R extends Record> List<R> pages(
+            Operation<R> first, Services on, int mostReads) {
         List<R> pages = new ArrayList<>();
-        Pages.forEach(first, operation -> {
-            reads.set(0);
-            R page = operation.run(on);
-            assertTrue(reads.get() <= mostReads + 10, () -> reads + " reads");
-            return page;
-        }, pages::add);
+        Pages.forEach(
+                first,
+                operation -> {
+                    reads.set(0);
+                    R page = operation.run(on);
+                    assertTrue(reads.get() <= mostReads + 10, () -> reads + " reads");
+                    return page;
+                },
+                pages::add);
         return pages;
     }
 
     private static List<String> names(List<ListAccounts.Page> pages) {
-        return pages.stream().flatMap(it -> it.accounts().stream()).map(it -> it.account().value()).toList();
+        return pages.stream()
+                .flatMap(it -> it.accounts().stream())
+                .map(it -> it.account().value())
+                .toList();
     }
 
     private static List<String> expected(Predicate<DirectoryEntry> filter) {
-        return IntStream.range(0, ACCOUNTS).mapToObj(ManyAccountsTest::entry).filter(filter).map(it -> it.login().value()).toList();
+        return IntStream.range(0, ACCOUNTS)
+                .mapToObj(ManyAccountsTest::entry)
+                .filter(filter)
+                .map(it -> it.login().value())
+                .toList();
     }
 
     private static List<String> in(DomainName domain) {
         return expected(it -> it.login().value().endsWith("@" + domain));
     }
 
-    private static ListAccounts list(Optional<DomainName> domain, boolean disabled, boolean reading, Optional<String> after, int limit) {
-        return new ListAccounts(domain, disabled, reading, Optional.of(Instant.EPOCH).filter(_ -> reading), false, false, false, after, Optional.of(limit));
+    private static ListAccounts list(
+            Optional<DomainName> domain,
+            boolean disabled,
+            boolean reading,
+            Optional<String> after,
+            int limit) {
+        return new ListAccounts(
+                domain,
+                disabled,
+                reading,
+                Optional.of(Instant.EPOCH).filter(_ -> reading),
+                false,
+                false,
+                false,
+                after,
+                Optional.of(limit));
     }
 
     /** Before all tests, as the index is built only once: here by an administrator's first list. */
     private static void assertReadsTheDirectoryUntilThereIsAnIndex() {
         assertEquals(in(SMALL), names(pages(ListAccounts.of(Optional.of(SMALL)), operator, SCAN)));
         assertFalse(operator.get(HostedDomains.class).index().isComplete());
-        List<ListAccounts.Page> pages = pages(ListAccounts.of(Optional.empty()), node.administratorOf(SMALL), 3 * DomainLimits.INDEXED_AT_ONCE);
+        List<ListAccounts.Page> pages =
+                pages(
+                        ListAccounts.of(Optional.empty()),
+                        node.administratorOf(SMALL),
+                        3 * DomainLimits.INDEXED_AT_ONCE);
         assertEquals(in(SMALL), names(pages));
         pages.forEach(it -> assertEquals("small.example ", it.next().orElse("small.example ")));
     }
 
     @Test
     void aPageOfAllAccountsReadsOnlyThose() {
-        assertEquals(expected(_ -> true), names(pages(ListAccounts.of(Optional.empty()), operator, Paged.MOST)));
+        assertEquals(
+                expected(_ -> true),
+                names(pages(ListAccounts.of(Optional.empty()), operator, Paged.MOST)));
     }
 
     @Test
     void aSmallDomainCostsItsOwnAccounts() {
-        List<ListAccounts.Page> pages = pages(ListAccounts.of(Optional.of(SMALL)), operator, DomainLimits.SECTIONS + 2 * SMALL_ACCOUNTS);
+        List<ListAccounts.Page> pages =
+                pages(
+                        ListAccounts.of(Optional.of(SMALL)),
+                        operator,
+                        DomainLimits.SECTIONS + 2 * SMALL_ACCOUNTS);
         assertEquals(1, pages.size());
         assertEquals(in(SMALL), names(pages));
     }
@@ -173,7 +233,14 @@ class ManyAccountsTest {
     @Test
     void aPageOfALargeDomainReadsFewMoreRowsThanItHas() {
         reads.set(0);
-        ListAccounts.Page page = list(Optional.of(new DomainName("large.example")), false, false, Optional.empty(), 1000).run(operator);
+        ListAccounts.Page page =
+                list(
+                                Optional.of(new DomainName("large.example")),
+                                false,
+                                false,
+                                Optional.empty(),
+                                1000)
+                        .run(operator);
         assertEquals(in(new DomainName("large.example")).subList(0, 1000), names(List.of(page)));
         assertTrue(reads.get() < 4_100, reads::toString);
     }
@@ -181,46 +248,80 @@ class ManyAccountsTest {
     @Test
     void aSecondDomainIsAddedWithoutReadingTheOthers() {
         reads.set(0);
-        assertEquals(SMALL_ACCOUNTS, operator.get(HostedDomains.class).add(SMALL, DomainSettings.NONE).tally().accounts());
+        assertEquals(
+                SMALL_ACCOUNTS,
+                operator.get(HostedDomains.class)
+                        .add(SMALL, DomainSettings.NONE)
+                        .tally()
+                        .accounts());
         assertTrue(reads.get() < 12 * SMALL_ACCOUNTS, reads::toString);
     }
 
     @Test
     void aFilterEndsEachCallAtItsBoundOrItsLimit() {
         for (int limit : List.of(7, 1000)) {
-            assertEquals(expected(DirectoryEntry::isDisabled), names(pages(list(Optional.empty(), true, false, Optional.empty(), limit), operator, SCAN)));
+            assertEquals(
+                    expected(DirectoryEntry::isDisabled),
+                    names(
+                            pages(
+                                    list(Optional.empty(), true, false, Optional.empty(), limit),
+                                    operator,
+                                    SCAN)));
         }
         reads.set(0);
-        ListAccounts.Page page = list(Optional.empty(), false, true, Optional.empty(), 100).run(operator);
+        ListAccounts.Page page =
+                list(Optional.empty(), false, true, Optional.empty(), 100).run(operator);
         assertEquals(List.of(), page.accounts());
-        assertEquals(Optional.of(" " + entry(ListingLimits.BATCHES * ListingLimits.EXAMINED - 1).login()), page.next());
-        assertTrue(reads.get() <= 3L * ListingLimits.BATCHES * ListingLimits.EXAMINED + 10, reads::toString);
+        assertEquals(
+                Optional.of(
+                        " " + entry(ListingLimits.BATCHES * ListingLimits.EXAMINED - 1).login()),
+                page.next());
+        assertTrue(
+                reads.get() <= 3L * ListingLimits.BATCHES * ListingLimits.EXAMINED + 10,
+                reads::toString);
     }
 
     @Test
     void anAdministratorGetsOnlyNamesOfTheirDomains() {
         Services on = node.administratorOf(SMALL, OTHER);
-        List<ListAccounts.Page> pages = pages(list(Optional.empty(), false, false, Optional.empty(), 7), on, 200);
+        List<ListAccounts.Page> pages =
+                pages(list(Optional.empty(), false, false, Optional.empty(), 7), on, 200);
         assertEquals(Stream.concat(in(OTHER).stream(), in(SMALL).stream()).toList(), names(pages));
         assertFalse(pages.toString().contains("large"));
-        for (String cursor : List.of(" ", " user000000@large.example", "large.example ", "nonsense", "a@b c")) {
+        for (String cursor :
+                List.of(" ", " user000000@large.example", "large.example ", "nonsense", "a@b c")) {
             ListAccounts list = list(Optional.empty(), false, false, Optional.of(cursor), 7);
-            assertEquals(MailError.INVALID, assertThrows(MailException.class, () -> list.run(on)).error());
+            assertEquals(
+                    MailError.INVALID,
+                    assertThrows(MailException.class, () -> list.run(on)).error());
         }
     }
 
     private static List<String> find(String text, Services on, int mostReads) {
-        return pages(new FindAccounts(text, Optional.empty(), Optional.empty(), Optional.empty()), on, mostReads).stream()
-                .flatMap(it -> it.accounts().stream()).map(it -> it.account().value()).toList();
+        return pages(
+                        new FindAccounts(
+                                text, Optional.empty(), Optional.empty(), Optional.empty()),
+                        on,
+                        mostReads)
+                .stream()
+                .flatMap(it -> it.accounts().stream())
+                .map(it -> it.account().value())
+                .toList();
     }
 
     @Test
     void findsAWholeNameAtOnceAndAPartInBoundedCalls() {
         LoginName last = entry(ACCOUNTS - 1).login();
-        var whole = new FindAccounts(last.value(), Optional.empty(), Optional.empty(), Optional.empty());
-        assertEquals(List.of(new FindAccounts.Match(last, last, true, false)), whole.run(operator).accounts());
+        var whole =
+                new FindAccounts(
+                        last.value(), Optional.empty(), Optional.empty(), Optional.empty());
+        assertEquals(
+                List.of(new FindAccounts.Match(last, last, true, false)),
+                whole.run(operator).accounts());
         assertEquals(List.of(last.value()), find(last.value(), operator, SCAN));
-        assertEquals(List.of("user098001@small.example"), find("09800", node.administratorOf(SMALL), 200));
+        assertEquals(
+                List.of("user098001@small.example"),
+                find("09800", node.administratorOf(SMALL), 200));
         assertEquals(List.of(), find(last.value(), node.administratorOf(SMALL), 200));
     }
 }

@@ -1,36 +1,38 @@
 package io.culver.accounts.domains;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.Map;
-import java.util.Collections;
-import io.culver.accounts.domain.Tally;
-import java.util.stream.IntStream;
-import io.culver.model.DomainName;
+
 import io.culver.accounts.domain.DomainSettings;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
-import java.util.ArrayList;
-import io.culver.accounts.limits.DomainLimits;
-import java.util.Optional;
-import java.math.BigInteger;
-import io.culver.model.MailError;
-import java.util.stream.Gatherers;
-import io.culver.accounts.store.AccountDirectory;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.function.Executable;
-import io.culver.model.QuotaSetting;
-import io.culver.model.AccountId;
-import io.culver.accounts.domain.Share;
-import java.util.function.BiConsumer;
-import java.util.List;
-import io.culver.model.MailException;
-import io.culver.model.LoginName;
-import io.culver.model.QuotaResource;
-import java.util.UUID;
 import io.culver.accounts.domain.Reservation;
+import io.culver.accounts.domain.Share;
+import io.culver.accounts.domain.Tally;
+import io.culver.accounts.limits.DomainLimits;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+
 class HostedDomainsTest {
     private static final DomainName A = new DomainName("a.example");
     private static final DomainName B = new DomainName("b.example");
@@ -67,15 +69,23 @@ class HostedDomainsTest {
         node.add("bob@b.example");
         assertEquals(1, node.domains.add(A, accounts(2)).tally().accounts());
         node.add("ada@a.example");
-        refuses(MailError.LIMIT, "too many accounts: 3, and the limit is 2", () -> node.add("eve@a.example"));
+        refuses(
+                MailError.LIMIT,
+                "too many accounts: 3, and the limit is 2",
+                () -> node.add("eve@a.example"));
         refuses(MailError.LIMIT, "too many", () -> node.rename("bob@b.example", "bob@a.example"));
         assertEquals(3, rig.mail.count(), "no mail is left of the refused account");
 
         node.rename("ada@a.example", "king@a.example");
-        node.accounts.names().addAlias(new LoginName("bob@b.example"), new LoginName("alias@a.example"));
+        node.accounts
+                .names()
+                .addAlias(new LoginName("bob@b.example"), new LoginName("alias@a.example"));
         node.accounts.deletion().delete(new LoginName("old@a.example"));
         node.rename("bob@b.example", "bob@a.example");
-        refuses(MailError.LIMIT, "too many", () -> node.accounts.deletion().undelete(new LoginName("old@a.example")));
+        refuses(
+                MailError.LIMIT,
+                "too many",
+                () -> node.accounts.deletion().undelete(new LoginName("old@a.example")));
         node.rename("king@a.example", "king@b.example");
         node.accounts.deletion().undelete(new LoginName("old@a.example"));
         assertEquals(List.of("bob@a.example", "old@a.example"), rig.stored(A));
@@ -88,10 +98,18 @@ class HostedDomainsTest {
         node.add("ada@xn--bcher-kva.example");
         node.domains.add(new DomainName("Default.Example"), accounts(1));
         node.domains.add(new DomainName("bücher.example"), accounts(1));
-        for (String name : List.of("bob", "bob@default.example", "bob@bücher.example", "bob@xn--bcher-kva.example")) {
+        for (String name :
+                List.of(
+                        "bob",
+                        "bob@default.example",
+                        "bob@bücher.example",
+                        "bob@xn--bcher-kva.example")) {
             refuses(MailError.LIMIT, "too many", () -> node.add(name));
         }
-        refuses(MailError.ALREADY_EXISTS, "exists", () -> node.domains.add(new DomainName("xn--bcher-kva.example"), accounts(9)));
+        refuses(
+                MailError.ALREADY_EXISTS,
+                "exists",
+                () -> node.domains.add(new DomainName("xn--bcher-kva.example"), accounts(9)));
     }
 
     @Test
@@ -100,16 +118,28 @@ class HostedDomainsTest {
         node.add("ada@a.example");
         node.add("bob@a.example");
         node.setStorage("ada@a.example", new QuotaSetting.AtMost(25));
-        refuses(MailError.LIMIT, "add up to 36 octets", () -> node.setStorage("ada@a.example", new QuotaSetting.AtMost(26)));
-        refuses(MailError.LIMIT, "would be unlimited", () -> node.setStorage("ada@a.example", new QuotaSetting.Unlimited()));
-        refuses(MailError.LIMIT, "octets", () -> node.setStorage("ada@a.example", new QuotaSetting.AtMost(Long.MAX_VALUE)));
+        refuses(
+                MailError.LIMIT,
+                "add up to 36 octets",
+                () -> node.setStorage("ada@a.example", new QuotaSetting.AtMost(26)));
+        refuses(
+                MailError.LIMIT,
+                "would be unlimited",
+                () -> node.setStorage("ada@a.example", new QuotaSetting.Unlimited()));
+        refuses(
+                MailError.LIMIT,
+                "octets",
+                () -> node.setStorage("ada@a.example", new QuotaSetting.AtMost(Long.MAX_VALUE)));
         refuses(MailError.LIMIT, "add up to 45", () -> node.add("eve@a.example"));
         refuses(MailError.LIMIT, "add up to 36", () -> node.domains.set(A, _ -> storage(11, 35)));
         refuses(MailError.LIMIT, "limit is 34", () -> node.domains.set(A, _ -> storage(10, 34)));
 
         node.accounts.deletion().delete(new LoginName("ada@a.example"));
         node.add("eve@a.example");
-        refuses(MailError.LIMIT, "add up to 45", () -> node.accounts.deletion().undelete(new LoginName("ada@a.example")));
+        refuses(
+                MailError.LIMIT,
+                "add up to 45",
+                () -> node.accounts.deletion().undelete(new LoginName("ada@a.example")));
         assertEquals(new Tally(2, 2, 0, BigInteger.ZERO), node.tally(A));
     }
 
@@ -125,13 +155,28 @@ class HostedDomainsTest {
 
     @Test
     void refusesInvalidSettings() {
-        for (String name : List.of("a..example", "a.example.", "-a.example", "a/b", "a\u200e.example")) {
-            refuses(MailError.INVALID, "", () -> node.domains.add(new DomainName(name), DomainSettings.NONE));
+        for (String name :
+                List.of("a..example", "a.example.", "-a.example", "a/b", "a\u200e.example")) {
+            refuses(
+                    MailError.INVALID,
+                    "",
+                    () -> node.domains.add(new DomainName(name), DomainSettings.NONE));
         }
         node.domains.add(A, named("x".repeat(DomainLimits.DISPLAY_NAME)));
-        refuses(MailError.INVALID, "at most 200", () -> node.domains.set(A, it -> named(it.displayName() + "x")));
+        refuses(
+                MailError.INVALID,
+                "at most 200",
+                () -> node.domains.set(A, it -> named(it.displayName() + "x")));
         refuses(MailError.INVALID, "one line", () -> node.domains.set(A, _ -> named("a\nb")));
-        refuses(MailError.INVALID, "needs a standard quota", () -> node.domains.set(A, _ -> new DomainSettings("", Map.of(), Optional.empty(), Optional.of(1L))));
+        refuses(
+                MailError.INVALID,
+                "needs a standard quota",
+                () ->
+                        node.domains.set(
+                                A,
+                                _ ->
+                                        new DomainSettings(
+                                                "", Map.of(), Optional.empty(), Optional.of(1L))));
         refuses(MailError.NO_SUCH_ACCOUNT, "No such domain", () -> node.domains.set(B, it -> it));
     }
 
@@ -142,15 +187,25 @@ class HostedDomainsTest {
     /** Runs changes at once, in turn at two nodes. Returns how many were not refused by a limit. */
     private long race(int count, BiConsumer<DomainRig.Node, Integer> change) {
         List<DomainRig.Node> nodes = List.of(node, rig.node());
-        return IntStream.range(0, count).boxed().gather(Gatherers.mapConcurrent(count, i -> {
-            try {
-                change.accept(nodes.get(i % 2), i);
-                return true;
-            } catch (MailException refusal) {
-                assertEquals(MailError.LIMIT, refusal.error(), refusal::toString);
-                return false;
-            }
-        })).filter(it -> it).count();
+        return IntStream.range(0, count)
+                .boxed()
+                .gather(
+                        Gatherers.mapConcurrent(
+                                count,
+                                i -> {
+                                    try {
+                                        change.accept(nodes.get(i % 2), i);
+                                        return true;
+                                    } catch (MailException refusal) {
+                                        assertEquals(
+                                                MailError.LIMIT,
+                                                refusal.error(),
+                                                refusal::toString);
+                                        return false;
+                                    }
+                                }))
+                .filter(it -> it)
+                .count();
     }
 
     @Test
@@ -166,7 +221,13 @@ class HostedDomainsTest {
     void twoNodesShareOutTheStorageExactly() {
         node.domains.add(A, storage(10, 250));
         IntStream.range(0, 20).forEach(i -> node.add("user" + i + "@a.example"));
-        assertEquals(5, race(20, (at, i) -> at.setStorage("user" + i + "@a.example", new QuotaSetting.AtMost(20))));
+        assertEquals(
+                5,
+                race(
+                        20,
+                        (at, i) ->
+                                at.setStorage(
+                                        "user" + i + "@a.example", new QuotaSetting.AtMost(20))));
         assertEquals(new Tally(20, 15, 0, BigInteger.valueOf(100)), node.tally(A));
     }
 
@@ -180,14 +241,23 @@ class HostedDomainsTest {
     @Test
     void accountsThatChangeWhileTheirDomainIsAddedCountOnce() {
         IntStream.range(0, 120).forEach(i -> node.add("user" + i + "@a.example"));
-        var _ = race(61, (at, i) -> {
-            switch (i == 20 ? -1 : i % 3) {
-                case 0 -> at.add("new" + i + "@a.example");
-                case 1 -> at.rename("user" + i + "@a.example", "renamed" + i + "@a.example");
-                case 2 -> at.accounts.deletion().delete(new LoginName("user" + i + "@a.example"));
-                default -> at.domains.add(A, DomainSettings.NONE);
-            }
-        });
+        var _ =
+                race(
+                        61,
+                        (at, i) -> {
+                            switch (i == 20 ? -1 : i % 3) {
+                                case 0 -> at.add("new" + i + "@a.example");
+                                case 1 ->
+                                        at.rename(
+                                                "user" + i + "@a.example",
+                                                "renamed" + i + "@a.example");
+                                case 2 ->
+                                        at.accounts
+                                                .deletion()
+                                                .delete(new LoginName("user" + i + "@a.example"));
+                                default -> at.domains.add(A, DomainSettings.NONE);
+                            }
+                        });
         assertEquals(rig.stored(A).size(), node.tally(A).accounts());
         assertEquals(rig.stored(A), indexed(node, A));
     }
@@ -261,9 +331,20 @@ class HostedDomainsTest {
     @Test
     void boundsTheChangesUnderWay() {
         node.domains.add(A, DomainSettings.NONE);
-        Reservation[] many = Stream.generate(() -> new Reservation(UUID.randomUUID(), new AccountId(UUID.randomUUID()),
-                        Collections.nCopies(2, new LoginName("\uD840\uDC00".repeat(122) + "@a.example")), new Share.None(), Share.of(Map.of()), rig.clock.instant()))
-                .limit(DomainLimits.RESERVATIONS).toArray(Reservation[]::new);
+        Reservation[] many =
+                Stream.generate(() ->
+                                new Reservation(
+                                        UUID.randomUUID(),
+                                        new AccountId(UUID.randomUUID()),
+                                        Collections.nCopies(
+                                                2,
+                                                new LoginName(
+                                                        "\uD840\uDC00".repeat(122) + "@a.example")),
+                                        new Share.None(),
+                                        Share.of(Map.of()),
+                                        rig.clock.instant()))
+                        .limit(DomainLimits.RESERVATIONS)
+                        .toArray(Reservation[]::new);
         var rows = new DomainRows(rig.plain.registry());
         DomainRows.Stored stored = rows.find(A).orElseThrow();
         assertTrue(rows.replace(stored, stored.ledger().reserving(List.of(many))));
@@ -283,15 +364,22 @@ class HostedDomainsTest {
     void aRecountFindsWhatEarlierVersionsHaveChanged() {
         node.domains.add(A, storage(10, 20));
         node.add("gone@a.example");
-        assertTrue(rig.plain.directory().delete(new LoginName("gone@a.example"), rig.clock.instant()));
-        List<AccountId> unseen = Stream.of("x", "y", "z").map(it -> rig.addUnseen(it + "@a.example")).toList();
+        assertTrue(
+                rig.plain.directory().delete(new LoginName("gone@a.example"), rig.clock.instant()));
+        List<AccountId> unseen =
+                Stream.of("x", "y", "z").map(it -> rig.addUnseen(it + "@a.example")).toList();
         assertEquals(Map.of(), node.quotas.of(unseen.getFirst()));
 
-        assertThrows(IllegalStateException.class, () -> node.domains.recount(Optional.of(A), () -> {
-            if (node.domains.find(A).orElseThrow().isCounting()) {
-                throw new IllegalStateException("cancelled");
-            }
-        }));
+        assertThrows(
+                IllegalStateException.class,
+                () ->
+                        node.domains.recount(
+                                Optional.of(A),
+                                () -> {
+                                    if (node.domains.find(A).orElseThrow().isCounting()) {
+                                        throw new IllegalStateException("cancelled");
+                                    }
+                                }));
         refuses(MailError.UNAVAILABLE, "being counted", () -> node.add("ada@a.example"));
         assertEquals(1, node.domains.recount(Optional.empty(), () -> {}));
         assertEquals(3, node.tally(A).accounts());
@@ -307,12 +395,13 @@ class HostedDomainsTest {
     void otherNodesFollowTheStandardQuotaAfterTheirCheck() {
         AccountId ada = node.add("ada@a.example");
         DomainRig.Node other = rig.node();
-        BiConsumer<Runnable, Map<QuotaResource, QuotaSetting>> step = (change, expected) -> {
-            change.run();
-            assertEquals(expected, node.quotas.of(ada));
-            other.quotas.check();
-            assertEquals(expected, other.quotas.of(ada));
-        };
+        BiConsumer<Runnable, Map<QuotaResource, QuotaSetting>> step =
+                (change, expected) -> {
+                    change.run();
+                    assertEquals(expected, node.quotas.of(ada));
+                    other.quotas.check();
+                    assertEquals(expected, other.quotas.of(ada));
+                };
         step.accept(() -> node.domains.add(A, storage(10, 99)), quota(10));
         step.accept(() -> node.domains.set(A, _ -> storage(20, 99)), quota(20));
         step.accept(() -> node.domains.add(B, storage(30, 99)), quota(20));
@@ -346,11 +435,15 @@ class HostedDomainsTest {
     @Test
     void theIndexHasAllNamesOfOneCrowdedSection() {
         // All in one section, which then has more rows than a page reads of each.
-        IntStream.iterate(0, i -> i + 1).mapToObj(i -> "user" + i + "@a.example")
+        IntStream.iterate(0, i -> i + 1)
+                .mapToObj(i -> "user" + i + "@a.example")
                 .filter(it -> Math.floorMod(it.hashCode(), DomainLimits.SECTIONS) == 0)
-                .limit(3L * DomainLimits.SECTIONS).forEach(rig::addUnseen);
+                .limit(3L * DomainLimits.SECTIONS)
+                .forEach(rig::addUnseen);
         rig.addUnseen("zoe@a.example");
-        assertEquals(3L * DomainLimits.SECTIONS + 1, node.domains.add(A, DomainSettings.NONE).tally().accounts());
+        assertEquals(
+                3L * DomainLimits.SECTIONS + 1,
+                node.domains.add(A, DomainSettings.NONE).tally().accounts());
         assertEquals(rig.stored(A), indexed(node, A));
     }
 }

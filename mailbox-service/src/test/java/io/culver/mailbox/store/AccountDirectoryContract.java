@@ -54,7 +54,8 @@ public abstract class AccountDirectoryContract {
 
     @Test
     void pagesHaveEachAccountOnceAlsoIfItIsRenamed() {
-        List<DirectoryEntry> entries = Stream.generate(AccountDirectoryContract::newEntry).limit(12).toList();
+        List<DirectoryEntry> entries =
+                Stream.generate(AccountDirectoryContract::newEntry).limit(12).toList();
         entries.forEach(directory()::add);
         DirectoryEntry gone = newEntry();
         directory().add(gone);
@@ -67,7 +68,9 @@ public abstract class AccountDirectoryContract {
             for (AccountDirectory.Page.Entry it : page.entries()) {
                 listed.add(it.entry().account());
                 if (entries.contains(it.entry())) {
-                    assertEquals(Outcome.DONE, directory().replace(it.entry(), it.entry().with(newLogin(), Set.of())));
+                    assertEquals(
+                            Outcome.DONE,
+                            directory().replace(it.entry(), it.entry().with(newLogin(), Set.of())));
                 }
             }
             after = page.next();

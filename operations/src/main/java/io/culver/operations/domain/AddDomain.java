@@ -1,9 +1,9 @@
 package io.culver.operations.domain;
 
-import io.culver.operations.account.QuotaAmount;
 import io.culver.accounts.domain.DomainSettings;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.model.DomainName;
+import io.culver.operations.account.QuotaAmount;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;

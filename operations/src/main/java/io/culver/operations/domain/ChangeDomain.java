@@ -1,10 +1,10 @@
 package io.culver.operations.domain;
 
-import io.culver.operations.account.QuotaAmount;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.operations.account.QuotaAmount;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;

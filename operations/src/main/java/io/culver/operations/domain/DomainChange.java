@@ -1,10 +1,9 @@
 package io.culver.operations.domain;
 
-import io.culver.operations.account.QuotaAmount;
 import io.culver.accounts.domain.DomainSettings;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import java.util.EnumMap;
+import io.culver.operations.account.QuotaAmount;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

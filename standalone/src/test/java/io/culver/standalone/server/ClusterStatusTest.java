@@ -1,26 +1,28 @@
 package io.culver.standalone.server;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.culver.proto.trust.ProcessRole;
-import io.culver.testkit.Eventually;
-import java.util.Optional;
-import java.nio.file.Path;
-import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import io.culver.operations.cluster.ClusterState;
-import io.culver.testkit.net.ReservedPort;
-import java.util.HashMap;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
-import io.culver.storage.StoreLayout;
-import io.culver.standalone.config.Settings;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.List;
-import io.culver.operations.grpc.OperationsClient;
-import java.time.Instant;
 import io.culver.operations.cluster.ShowCluster;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.proto.trust.ProcessRole;
+import io.culver.standalone.config.Settings;
+import io.culver.storage.StoreLayout;
+import io.culver.testkit.Eventually;
+import io.culver.testkit.net.ReservedPort;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** What one of two mailbox nodes reports, with a front end and a search node that never starts. */
 class ClusterStatusTest {
     @TempDir private Path folder;
@@ -31,25 +33,43 @@ class ClusterStatusTest {
     @Test
     void followsNodesAndFrontEndsAsTheyComeAndGo() throws IOException {
         var processes = TrustedProcesses.in(folder.resolve("certificates"), Instant.now());
-        var own = new ClusterState.MailboxNode("127.0.0.1:" + first, ClusterState.Readiness.READY, 100, true);
-        var down = new ClusterState.MailboxNode("127.0.0.1:" + second, ClusterState.Readiness.DOWN, 0, false);
-        var up = new ClusterState.MailboxNode("127.0.0.1:" + second, ClusterState.Readiness.READY, 100, false);
+        var own =
+                new ClusterState.MailboxNode(
+                        "127.0.0.1:" + first, ClusterState.Readiness.READY, 100, true);
+        var down =
+                new ClusterState.MailboxNode(
+                        "127.0.0.1:" + second, ClusterState.Readiness.DOWN, 0, false);
+        var up =
+                new ClusterState.MailboxNode(
+                        "127.0.0.1:" + second, ClusterState.Readiness.READY, 100, false);
         try (CulverServer node = start(processes, ProcessRole.MAILBOX, first)) {
             var client = new OperationsClient(node.administration().orElseThrow().channel());
             Supplier<ClusterState> state = () -> client.run(new ShowCluster());
-            try (var _ = start(processes, ProcessRole.MAILBOX, second); var _ = start(processes, ProcessRole.FRONTEND_IMAP, second)) {
-                Eventually.eventually(() -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, up)));
-                Eventually.eventually(() -> state.get().frontEnds().stream().map(ClusterState.FrontEnd::sessions).toList().equals(List.of(Optional.of(0L))));
+            try (var _ = start(processes, ProcessRole.MAILBOX, second);
+                    var _ = start(processes, ProcessRole.FRONTEND_IMAP, second)) {
+                Eventually.eventually(
+                        () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, up)));
+                Eventually.eventually(() ->
+                        state.get().frontEnds().stream()
+                                .map(ClusterState.FrontEnd::sessions)
+                                .toList()
+                                .equals(List.of(Optional.of(0L))));
             }
-            Eventually.eventually(() -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, down)));
+            Eventually.eventually(
+                    () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, down)));
             Eventually.eventually(() -> state.get().frontEnds().isEmpty());
-            assertEquals(List.of(new ClusterState.SearchNode("127.0.0.1:" + search, false)), state.get().searchNodes());
-            assertEquals(new ClusterState.StoreState(StoreLayout.Kind.MEMORY, true, List.of()), state.get().store());
+            assertEquals(
+                    List.of(new ClusterState.SearchNode("127.0.0.1:" + search, false)),
+                    state.get().searchNodes());
+            assertEquals(
+                    new ClusterState.StoreState(StoreLayout.Kind.MEMORY, true, List.of()),
+                    state.get().store());
             assertFalse(state.get().oneProcess());
         }
     }
 
-    private CulverServer start(TrustedProcesses processes, ProcessRole role, int port) throws IOException {
+    private CulverServer start(TrustedProcesses processes, ProcessRole role, int port)
+            throws IOException {
         Map<String, Object> all = new HashMap<>(processes.settings(role));
         all.put("culver.role", role.toString());
         all.put("culver.warm-up", false);
