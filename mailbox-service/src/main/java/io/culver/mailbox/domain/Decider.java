@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import java.util.function.Supplier;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
@@ -29,7 +30,7 @@ public final class Decider {
      * @param history recent changes that led to the state
      * @param time when the request arrived; recorded in its entry
      * @param actor who makes the request; must have the rights for it
-     * @param standard quota of accounts without settings of their own
+     * @param standard quota of accounts without settings of their own; called only if the request needs room
      */
     public static Decision decide(
             AccountState state,
@@ -38,7 +39,7 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            QuotaLimits standard) {
+            Supplier<QuotaLimits> standard) {
         var answered = state.window().of(attempt.op());
         if (answered.isPresent()) {
             return repeated(answered.get(), request);
@@ -74,7 +75,7 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            QuotaLimits standard) {
+            Supplier<QuotaLimits> standard) {
         new Permissions(state, actor).check(request);
         QuotaCheck quota = new QuotaCheck(state, standard);
         MailboxDecisions mailboxes = new MailboxDecisions(state, time, quota);

@@ -1,5 +1,6 @@
 package io.culver.mailbox.domain;
 
+import java.util.function.Supplier;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.model.Quota;
 import io.culver.model.QuotaLimits;
@@ -12,11 +13,11 @@ import org.roaringbitmap.longlong.Roaring64NavigableMap;
  */
 final class QuotaCheck {
     private final AccountState state;
-    private final Quota quota;
+    private final Supplier<QuotaLimits> standard;
 
-    QuotaCheck(AccountState state, QuotaLimits standard) {
+    QuotaCheck(AccountState state, Supplier<QuotaLimits> standard) {
         this.state = state;
-        this.quota = state.quota(standard);
+        this.standard = standard;
     }
 
     /** Refuses with {@code OVER_QUOTA} if there is no room for these messages. */
@@ -71,10 +72,10 @@ final class QuotaCheck {
     }
 
     private long held(QuotaResource resource) {
-        return quota.usage().getOrDefault(resource, 0L);
+        return state.quota(QuotaLimits.NONE).usage().getOrDefault(resource, 0L);
     }
 
     private long limit(QuotaResource resource) {
-        return quota.limits().of(resource).orElse(Long.MAX_VALUE);
+        return AccountState.limits(standard.get(), state.quotaSettings()).of(resource).orElse(Long.MAX_VALUE);
     }
 }

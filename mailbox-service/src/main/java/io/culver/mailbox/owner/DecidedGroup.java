@@ -88,7 +88,7 @@ final class DecidedGroup {
                 time,
                 pending.actor(),
                 pending.request(),
-                environment.standardQuota(account))) {
+                () -> environment.standardQuota(account))) {
             case Decision.Write(var change) -> {
                 return write(change, pending);
             }

@@ -345,7 +345,7 @@ class MessageDecisionsTest {
                         Instant.EPOCH,
                         new Actor.Owner(),
                         append,
-                        QuotaLimits.NONE);
+                        () -> QuotaLimits.NONE);
 
         assertEquals(MailError.LIMIT, ((Decision.Refuse) decision).refusal().error());
     }

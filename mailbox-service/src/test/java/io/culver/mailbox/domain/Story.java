@@ -79,7 +79,7 @@ public final class Story {
     }
 
     Decision decide(Attempt attempt, Request request) {
-        return Decider.decide(state, history, attempt, time, actor, request, standardQuota);
+        return Decider.decide(state, history, attempt, time, actor, request, () -> standardQuota);
     }
 
     public Answer grant(Request request) {
