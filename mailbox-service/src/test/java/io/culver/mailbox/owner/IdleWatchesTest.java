@@ -151,7 +151,7 @@ class IdleWatchesTest {
     }
 
     private List<Watch> frontEnds(int count) {
-        List<Watch> all = Stream.generate(watches::begin).limit(count).toList();
+        List<Watch> all = Stream.generate(() -> watches.begin("imap")).limit(count).toList();
         all.forEach(watch -> accounts.forEach(it -> watch.subscribe(it, ModSeq.ZERO)));
         return all;
     }

@@ -141,7 +141,7 @@ final class OwnerRig {
                 metrics,
                 retention,
                 bounds,
-                QuotaLimits.NONE,
+                _ -> QuotaLimits.NONE,
                 new LargestAccount(processHeap, metrics),
                 LogReceiver.NONE);
     }

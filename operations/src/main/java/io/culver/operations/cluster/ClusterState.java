@@ -1,5 +1,6 @@
 package io.culver.operations.cluster;
 
+import io.culver.operations.task.OpenTasks;
 import io.culver.storage.StoreLayout;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Optional;
  * @param oneProcess whether all roles are in one process, which is then the only node of each kind
  * @param frontEnds those of IMAP that are connected to this node, as all are to each
  * @param bucket absent if none is configured
+ * @param tasks absent if the store does not respond
  */
 public record ClusterState(
         boolean oneProcess,
@@ -17,7 +19,7 @@ public record ClusterState(
         List<SearchNode> searchNodes,
         List<FrontEnd> frontEnds,
         StoreState store,
-        Optional<BucketState> bucket) {
+        Optional<BucketState> bucket, Optional<OpenTasks> tasks) {
     public enum Readiness {
         READY,
         JOINING,

@@ -1,5 +1,6 @@
 package io.culver.operations.cluster;
 
+import io.culver.operations.task.OpenTasks;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.objects.ObjectCommands;
@@ -24,7 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Asks each front end for one number, and the store for a few rows. The node knows the rest. */
+/** Asks each front end for one number, and the store for one row. The node knows the rest. */
 @Description(
         name = "cluster status",
         right = Right.SYSTEM,
@@ -43,6 +44,7 @@ public record ShowCluster() implements Operation<ClusterState> {
     public ClusterState run(Services on) {
         Surroundings process = on.get(Surroundings.class);
         boolean isOne = process.mailbox().isEmpty();
+        Optional<OpenTasks> tasks = tasks(on);
         return new ClusterState(
                 isOne,
                 process.mailbox()
@@ -62,9 +64,9 @@ public record ShowCluster() implements Operation<ClusterState> {
                                 new ClusterState.FrontEnd(it.name(), it.responds(), it.sessions()))
                         .sorted(Comparator.comparing(ClusterState.FrontEnd::name))
                         .toList(),
-                store(on.get(Store.class).layout().get(), responds(on)),
+                store(on.get(Store.class).layout().get(), tasks.isPresent()),
                 on.find(ObjectCommands.class)
-                        .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())));
+                        .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())), tasks);
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Services on) {
@@ -110,12 +112,11 @@ public record ShowCluster() implements Operation<ClusterState> {
                         .toList());
     }
 
-    private static boolean responds(Services on) {
+    private static Optional<OpenTasks> tasks(Services on) {
         try {
-            var _ = on.get(AccountDirectory.class).findQuickly(new LoginName("anybody"));
-            return true;
+            return Optional.of(OpenTasks.of(on));
         } catch (MailException _) {
-            return false;
+            return Optional.empty();
         }
     }
 
@@ -151,5 +152,6 @@ public record ShowCluster() implements Operation<ClusterState> {
                                 it.trouble()
                                         .map("paused: "::concat)
                                         .orElse("no trouble is known")));
-    }
+    state.tasks().ifPresent(it -> out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
+}
 }
