@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 
 /** Nodes with one store in memory. */
 final class DomainRig implements AutoCloseable {
@@ -82,7 +83,7 @@ final class DomainRig implements AutoCloseable {
                                     throw new MailException(
                                             MailError.UNAVAILABLE, "The node has died");
                                 }
-                                Thread.yield(); // so that concurrent changes overlap
+                                LockSupport.parkNanos(1); // so that concurrent changes overlap
                                 return method.invoke(store, arguments);
                             }));
         }

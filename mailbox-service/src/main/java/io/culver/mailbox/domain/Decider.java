@@ -1,6 +1,5 @@
 package io.culver.mailbox.domain;
 
-import java.util.function.Supplier;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
@@ -13,6 +12,7 @@ import io.culver.model.QuotaSetting;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /**
  * Decides whether a request is refused, changes nothing, or writes a change to the account's log. A
@@ -30,7 +30,8 @@ public final class Decider {
      * @param history recent changes that led to the state
      * @param time when the request arrived; recorded in its entry
      * @param actor who makes the request; must have the rights for it
-     * @param standard quota of accounts without settings of their own; called only if the request needs room
+     * @param standard quota of accounts without settings of their own; called only if the request
+     *     needs room
      */
     public static Decision decide(
             AccountState state,

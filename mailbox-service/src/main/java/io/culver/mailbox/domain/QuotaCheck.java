@@ -1,10 +1,9 @@
 package io.culver.mailbox.domain;
 
-import java.util.function.Supplier;
 import io.culver.mailbox.limits.MailboxLimit;
-import io.culver.model.Quota;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
+import java.util.function.Supplier;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -76,6 +75,8 @@ final class QuotaCheck {
     }
 
     private long limit(QuotaResource resource) {
-        return AccountState.limits(standard.get(), state.quotaSettings()).of(resource).orElse(Long.MAX_VALUE);
+        return AccountState.limits(standard.get(), state.quotaSettings())
+                .of(resource)
+                .orElse(Long.MAX_VALUE);
     }
 }

@@ -19,7 +19,8 @@ public record ClusterState(
         List<SearchNode> searchNodes,
         List<FrontEnd> frontEnds,
         StoreState store,
-        Optional<BucketState> bucket, Optional<OpenTasks> tasks) {
+        Optional<BucketState> bucket,
+        Optional<OpenTasks> tasks) {
     public enum Readiness {
         READY,
         JOINING,

@@ -1,12 +1,9 @@
 package io.culver.operations.cluster;
 
-import io.culver.operations.task.OpenTasks;
-import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.Watches;
-import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -16,6 +13,7 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.Surroundings;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.task.OpenTasks;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
@@ -66,7 +64,8 @@ public record ShowCluster() implements Operation<ClusterState> {
                         .toList(),
                 store(on.get(Store.class).layout().get(), tasks.isPresent()),
                 on.find(ObjectCommands.class)
-                        .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())), tasks);
+                        .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())),
+                tasks);
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Services on) {
@@ -152,6 +151,8 @@ public record ShowCluster() implements Operation<ClusterState> {
                                 it.trouble()
                                         .map("paused: "::concat)
                                         .orElse("no trouble is known")));
-    state.tasks().ifPresent(it -> out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
-}
+        state.tasks()
+                .ifPresent(it ->
+                        out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
+    }
 }

@@ -1,15 +1,14 @@
 package io.culver.perf.remote;
 
-import io.culver.operations.api.Pages;
 import io.culver.model.DomainName;
-import io.culver.operations.listing.ListAccounts;
-import java.util.Optional;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount;
 import io.culver.model.Secret;
 import io.culver.operations.account.DeleteAccount;
+import io.culver.operations.api.Pages;
+import io.culver.operations.listing.ListAccounts;
 import io.culver.perf.day.Crew;
 import io.culver.perf.day.Login;
 import io.culver.perf.service.AccountUpload;
@@ -18,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -111,7 +111,12 @@ final class LoadAccounts {
                 "remove the accounts",
                 client -> {
                     List<String> names =
-                            Pages.joined(ListAccounts.of(Optional.of(new DomainName(key.domain()))), client::run).accounts().stream()
+                            Pages.joined(
+                                            ListAccounts.of(
+                                                    Optional.of(new DomainName(key.domain()))),
+                                            client::run)
+                                    .accounts()
+                                    .stream()
                                     .map(it -> it.account().value())
                                     .filter(key::names)
                                     .toList();

@@ -1,8 +1,5 @@
 package io.culver.standalone.administration;
 
-import io.culver.operations.api.Pages;
-import io.culver.operations.listing.ListAccounts;
-import io.culver.operations.listing.ListedAccount;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.model.AccountId;
@@ -11,17 +8,15 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.operations.api.Operation;
+import io.culver.operations.api.Pages;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.listing.ListAccounts;
 import io.culver.proto.IdCodec;
-import io.culver.proto.QuotaCodec;
-import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
 import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.BackUpRequest;
 import io.culver.proto.mailbox.v1.FindAccountRequest;
-import io.culver.proto.mailbox.v1.ListAccountsRequest;
-import io.culver.proto.mailbox.v1.ListAccountsResponse;
 import io.culver.standalone.administration.netty.LocalConnection;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.Channel;
@@ -30,8 +25,6 @@ import io.grpc.ManagedChannel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -104,7 +97,10 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
 
     /** The login names of all accounts, in alphabetical order. */
     public List<String> logins() {
-        return Pages.joined(ListAccounts.of(Optional.empty()), this::run).accounts().stream().map(it -> it.account().value()).sorted().toList();
+        return Pages.joined(ListAccounts.of(Optional.empty()), this::run).accounts().stream()
+                .map(it -> it.account().value())
+                .sorted()
+                .toList();
     }
 
     /**
