@@ -3,6 +3,7 @@ package io.culver.operations.account;
 import io.culver.operations.api.OperationType;
 import io.culver.operations.api.Topic;
 import java.util.List;
+import java.util.Map;
 
 /** Accounts with their names, passwords and settings. */
 public final class AccountTopic implements Topic {
@@ -26,5 +27,10 @@ public final class AccountTopic implements Topic {
                 new OperationType(SetSharedAccount.class),
                 new OperationType(ShowAccount.class),
                 new OperationType(UndeleteAccount.class));
+    }
+
+    @Override
+    public Map<String, String> groups() {
+        return Map.of("account", "Adds, changes, lists, verifies, deletes and restores accounts.");
     }
 }

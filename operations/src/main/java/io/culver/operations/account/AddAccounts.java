@@ -16,6 +16,7 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.WrongUsage;
+import io.culver.operations.task.Measurable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -86,8 +87,13 @@ public record AddAccounts(
      * @param id of a single account
      * @param file of a file
      */
-    public record Added(
-            long added, long existed, Optional<String> id, Optional<FileOutcome> file) {}
+    public record Added(long added, long existed, Optional<String> id, Optional<FileOutcome> file)
+            implements Measurable {
+        @Override
+        public Measurable.Share share() {
+            return FileOutcome.share(file);
+        }
+    }
 
     /** Adds one account. */
     public static AddAccounts of(LoginName account, Secret password) {

@@ -2,6 +2,7 @@ package io.culver.operations.account;
 
 import io.culver.operations.api.Output;
 import io.culver.operations.api.StoredFile;
+import io.culver.operations.task.Measurable;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,6 +16,12 @@ import java.util.Optional;
  */
 public record FileOutcome(
         long lines, long done, long refused, List<Refusal> refusals, Optional<StoredFile> report) {
+    /** How far a result is, which may be that of a single account. */
+    static Measurable.Share share(Optional<FileOutcome> file) {
+        return file.map(it -> new Measurable.Share(it.done, it.lines))
+                .orElse(new Measurable.Share(1, 1));
+    }
+
     /** Returns whether this is the last result. */
     boolean print(String title, Output out) {
         out.progress(title, done, lines);

@@ -1,5 +1,7 @@
 package io.culver.operations.account;
 
+import io.culver.accounts.password.HashSchemes;
+import io.culver.accounts.password.Passwords;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -12,10 +14,16 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Sets the passwords of a file that the caller may set. */
 final class NewPasswords implements FileRun.Step {
     private final Services on;
+    private final long done;
     private final AtomicLong changed = new AtomicLong();
 
-    NewPasswords(Services on) {
+    /**
+     * @param done lines that an earlier attempt has worked on; their users may have chosen new
+     *     passwords since
+     */
+    NewPasswords(Services on, long done) {
         this.on = on;
+        this.done = done;
     }
 
     long changed() {
@@ -30,9 +38,13 @@ final class NewPasswords implements FileRun.Step {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "your own password cannot be set by a file");
         }
-        on.accounts().setPassword(login, account.credential());
+        if (line <= done) {
+            Passwords.check(HashSchemes.unwrap(account.credential()));
+        } else {
+            on.accounts().setPassword(login, account.credential());
+            log(login, "");
+        }
         changed.incrementAndGet();
-        log(login, "");
     }
 
     @Override

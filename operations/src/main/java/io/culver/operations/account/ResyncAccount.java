@@ -48,7 +48,7 @@ public record ResyncAccount(
     /**
      * Numbers of accounts so far.
      *
-     * @param latest the account that was resynchronized just now, if the command prints it
+     * @param latest the account that was resynchronized just now
      * @param firstSkipped at most 20, in the last result
      */
     public record Resynced(

@@ -17,6 +17,8 @@ import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
 import io.culver.operations.login.OwnPassword;
+import io.culver.operations.task.Continuation;
+import io.culver.operations.task.Measurable;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -65,7 +67,12 @@ public record SetPassword(
      *
      * @param file of a file
      */
-    public record Changed(long changed, Optional<FileOutcome> file) {}
+    public record Changed(long changed, Optional<FileOutcome> file) implements Measurable {
+        @Override
+        public Measurable.Share share() {
+            return FileOutcome.share(file);
+        }
+    }
 
     /** Sets the password of somebody else. */
     public static SetPassword of(LoginName account, Secret password) {
@@ -130,7 +137,13 @@ public record SetPassword(
             throw new MailException(
                     MailError.PERMISSION_DENIED, "a file of passwords needs the right accounts");
         }
-        var passwords = new NewPasswords(on);
+        long done =
+                Continuation.of(on)
+                        .lastProgress(Changed.class)
+                        .flatMap(Changed::file)
+                        .map(FileOutcome::done)
+                        .orElse(0L);
+        var passwords = new NewPasswords(on, done);
         Function<FileOutcome, Changed> result =
                 it -> new Changed(passwords.changed(), Optional.of(it));
         return result.apply(

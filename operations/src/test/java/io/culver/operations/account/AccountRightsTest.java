@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.throttle.Throttle;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -20,6 +24,7 @@ import io.culver.operations.api.StoredFile;
 import io.culver.operations.group.AddToGroup;
 import io.culver.operations.group.ListGroups;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.task.Continuation;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,6 +144,31 @@ class AccountRightsTest {
     }
 
     @Test
+    void aContinuedFileSetsNoPasswordAgain() throws IOException {
+        LoginName bob = node.add("bob@a.example");
+        StoredFile file =
+                upload(
+                        ofA,
+                        "account,hash\nada@a.example,*\nada@a.example,{OTP}x\nbob@a.example,*\n");
+        var before =
+                new SetPassword.Changed(
+                        1, Optional.of(new FileOutcome(4, 3, 1, List.of(), Optional.empty())));
+        var continuation =
+                new Continuation() {
+                    @Override
+                    public <R extends Record> Optional<R> lastProgress(Class<R> type) {
+                        return Optional.of(type.cast(before));
+                    }
+                };
+
+        SetPassword.Changed result = passwords(file).run(node.services().with(continuation));
+
+        assertEquals(List.of(true, false), List.of(hasPassword(ada), hasPassword(bob)));
+        assertEquals(2, result.changed());
+        assertEquals(List.of("3 Password hash: {OTP}: not supported"), reasons(result.file()));
+    }
+
+    @Test
     void restoresOnlyTheNamesOfTheCallersDomains() {
         var here = new LoginName("king@a.example");
         node.run(new ChangeAlias(ada, here, false));
@@ -236,6 +266,28 @@ class AccountRightsTest {
         assertEquals(Duration.ofHours(12), shown.retention());
         assertEquals(ShowAccount.MailState.MOVING, shown.mail());
         assertEquals(Optional.of(new AccountQuota.Use(6, Optional.empty())), shown.mailboxes());
+    }
+
+    @Test
+    void showsAnAccountWhoseMailCannotBeUsed() {
+        AccountId id = node.services().accounts().find(ada);
+        AccountLog log = node.services().get(Store.class).accountLog();
+
+        log.setStatus(id, Head.Status.OPEN, Head.Status.FOLLOWING);
+        ShowAccount.Shown following = ofA.run(new ShowAccount(ada));
+        log.setStatus(id, Head.Status.FOLLOWING, Head.Status.FROZEN);
+
+        assertEquals(ShowAccount.MailState.FOLLOWING, following.mail());
+        assertEquals(Optional.empty(), following.storage());
+        assertEquals(ShowAccount.MailState.DAMAGED, ofA.run(new ShowAccount(ada)).mail());
+    }
+
+    @Test
+    void usersOfAnotherSourceGetNoPasswordHere() throws IOException {
+        node.run(passwords(upload(ofA, "account,hash\nada@a.example,*\n")));
+        var own = SetPassword.own(ada, NEW, TestNode.PASSWORD, Optional.empty());
+
+        assertFails(MailError.CANNOT, () -> node.run(own));
     }
 
     @Test

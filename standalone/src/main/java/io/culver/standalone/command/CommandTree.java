@@ -21,9 +21,6 @@ public final class CommandTree {
             List.of(
                     DemoCommand.class,
                     ServeCommand.class,
-                    AccountCommand.class,
-                    DialogueCommand.class,
-                    GroupCommand.class,
                     ImportCommand.class,
                     ExportCommand.class,
                     TaskCommand.class,
@@ -90,9 +87,7 @@ public final class CommandTree {
         });
         others.sort(Comparator.comparing(Entry::word));
         List<Class<?>> classes =
-                path.isEmpty()
-                        ? COMMANDS
-                        : parent == AccountCommand.class ? ACCOUNT_COMMANDS : List.of();
+                path.isEmpty() ? COMMANDS : path.equals("account ") ? ACCOUNT_COMMANDS : List.of();
         // A command that uses the local disk has a class, though its work is an operation, too.
         classes.forEach(own -> others.removeIf(it -> it.word().equals(entry(own).word())));
         return Stream.concat(classes.stream().map(CommandTree::entry), others.stream()).toList();

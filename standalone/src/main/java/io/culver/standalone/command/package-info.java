@@ -1,12 +1,9 @@
 /**
- * The commands of {@code culver}: a class for each, such as {@code AccountCommand} for {@code
- * culver account}, with a method for each subcommand. New commands are {@link io.culver.operations
- * operations} instead, from which {@code OperationCommand} is made.
+ * The commands of {@code culver}. Most are {@link io.culver.operations operations}, from which
+ * {@code OperationCommand} is made. Those that need this process or its disk, such as {@code serve}
+ * and {@code import}, have a class each. {@code CommandTree} joins both kinds.
  *
- * <p>{@code serve} and {@code demo} start a server in this process and end with it. All others call
- * the server that {@code RunningService} finds by its data directory, and contain only options and
- * output: the work is in {@link io.culver.standalone.administration} and {@link
- * io.culver.transfer}. Options that several commands have are mixins.
+ * <p>Commands that call a server find it by its data directory, through {@code RunningService}.
  */
 @NullMarked
 package io.culver.standalone.command;

@@ -1,9 +1,15 @@
 package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.account.AddAccounts;
 import io.culver.standalone.Culver;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.command.ErrorText;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.transcript.Transcripts;
@@ -107,27 +113,24 @@ class VersionsIT {
         assertTrue(Files.readString(export.resolve("INBOX.mbox")).contains("Subject: hello"));
     }
 
-    /** The earlier server has neither {@code Operations.Run} nor {@code Messages.Import}. */
+    /** The earlier server runs no operations, and the command line says so. */
     @Test
     void earlierServer() throws IOException, InterruptedException {
-        String data = "--data=" + folder.resolve("server");
+        Path data = folder.resolve("server");
         String port = "--port=" + CulverProcess.freePort();
-        try (var _ = startEarlier("serve", data, port, "--insecure-plaintext-login")) {
-            assertEquals(0, Culver.run("account", "add", "ada", "--password=first", data));
-            Path mail = Files.writeString(folder.resolve("hello.eml"), "Subject: hello\r\n\r\n");
-            assertEquals(0, Culver.run("import", "--account=ada", mail.toString(), data));
-            String now = "--at=" + Instant.now();
-            assertEquals(0, Culver.run("account", "restore", "ada", now, "--into=Then", data));
-            assertEquals(0, Culver.run("message", "undelete", "ada", "--into=Back", data));
-            assertEquals(0, Culver.run("account", "delete", "ada", data));
-            assertEquals(0, Culver.run("account", "undelete", "ada", data));
+        try (var _ = startEarlier("serve", "--data=" + data, port, "--insecure-plaintext-login");
+                AdministrationClient client = AdministrationClient.open(data)) {
+            var add = AddAccounts.of(new LoginName("ada"), Secret.of("first"));
+            assertEquals(
+                    "the running Culver is an earlier version without this command: upgrade it",
+                    ErrorText.of(assertThrows(RuntimeException.class, () -> client.run(add))));
+            assertEquals(
+                    1, Culver.run("account", "add", "ada", "--password=first", "--data=" + data));
 
-            int exit = version == EarlierVersion.FIRST ? 1 : 0; // it has none of the following
-            assertEquals(exit, Culver.run("account", "rename", "ada", "king", "--keep", data));
-            assertEquals(exit, Culver.run("account", "alias", "ada", "countess", data));
-            assertEquals(exit, Culver.run("group", "add", "staff", "countess", data));
-            assertEquals(exit, Culver.run("session", "end", "ada", data));
-            assertEquals(exit, Culver.run("account", "disable", "ada", data));
+            client.addAccount(new LoginName("ada"), Secret.of("first"));
+            Path mail = Files.writeString(folder.resolve("hello.eml"), "Subject: hello\r\n\r\n");
+            assertEquals(
+                    0, Culver.run("import", "--account=ada", mail.toString(), "--data=" + data));
         }
     }
 
