@@ -12,3 +12,7 @@ culver:
     enabled: true
     port: 110
     tls-port: 995
+  # The HTTP API and the console, with the certificate above. Tokens: culver administrator add NAME
+  http:
+    enabled: false
+    port: 1443

@@ -7,6 +7,7 @@ components:
   - ../common
 
 resources:
+  - frontend-http.yaml
   - frontend-imap.yaml
   - lmtp.yaml
   - mailbox.yaml

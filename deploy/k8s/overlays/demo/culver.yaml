@@ -15,12 +15,14 @@ spec:
       terminationGracePeriodSeconds: 60
       containers:
         - name: culver
-          args: [demo, --address=0.0.0.0, --data=data, --account=demo, --password=secret]
+          args: [demo, --address=0.0.0.0, --http-port=1443, --data=data, --account=demo, --password=secret]
           ports:
             - name: imap
               containerPort: 1143
             - name: imaps
               containerPort: 1993
+            - name: https
+              containerPort: 1443
           resources:
             requests:
               cpu: 250m
@@ -50,6 +52,9 @@ spec:
     - name: imaps
       port: 993
       targetPort: imaps
+    - name: https
+      port: 443
+      targetPort: https
 ---
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -63,3 +68,4 @@ spec:
     - ports:
         - port: imap
         - port: imaps
+        - port: https

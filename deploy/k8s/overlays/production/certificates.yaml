@@ -44,6 +44,21 @@ spec:
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
+  name: frontend-http
+spec:
+  secretName: frontend-http-certificate
+  uris:
+    - spiffe://culver/frontend-http
+  usages: [digital signature, client auth, server auth]
+  privateKey:
+    algorithm: ECDSA
+    rotationPolicy: Always
+  issuerRef:
+    name: authority
+---
+apiVersion: cert-manager.io/v1
+kind: Certificate
+metadata:
   name: frontend-imap
 spec:
   secretName: frontend-imap-certificate

@@ -18,6 +18,7 @@ configMapGenerator:
 
 patches:
   - path: balancer.yaml
+  - path: http.yaml
   - path: zones.yaml
     target: {kind: Deployment, name: mailbox|frontend-imap}
   # With the custom metrics API:

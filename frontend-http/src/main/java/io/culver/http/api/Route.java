@@ -39,7 +39,7 @@ public record Route(OperationType type) {
     }
 
     /** The argument for which the body of a request can be the file. */
-    Optional<Field> file() {
+    public Optional<Field> file() {
         return type.arguments().stream().filter(it -> it.type() == StoredFile.class).findFirst();
     }
 }

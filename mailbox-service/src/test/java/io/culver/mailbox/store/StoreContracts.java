@@ -4,6 +4,7 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.LoginHistories;
+import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
 import org.junit.jupiter.api.Nested;
 
@@ -80,6 +81,14 @@ public abstract class StoreContracts {
         @Override
         protected CredentialStore credentials() {
             return store().accounts().credentials();
+        }
+    }
+
+    @Nested
+    class Rows extends RegistryContract {
+        @Override
+        protected Registry registry() {
+            return store().accounts().registry();
         }
     }
 

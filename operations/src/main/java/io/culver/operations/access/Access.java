@@ -65,9 +65,7 @@ public final class Access {
         if (caller.isOperator() || description.right() == Right.LOGIN) {
             return;
         }
-        if (!caller.rights().contains(Right.TOKEN)) {
-            throw Token.refusal("a token is needed");
-        }
+        requireAnyUse(description, caller);
         List<Object> arguments = new ArrayList<>();
         collect(operation, arguments);
         if (!isOwnBusiness(operation, caller)) {
@@ -81,6 +79,22 @@ public final class Access {
         arguments.stream()
                 .filter(Scoped.class::isInstance)
                 .forEach(it -> ((Scoped) it).requireVisible(on));
+    }
+
+    /** Fails if no arguments would let the caller call the operation. */
+    public static void requireAnyUse(Description description, Caller caller) {
+        if (description.right() != Right.LOGIN) {
+            requireToken(caller);
+        }
+        if (!description.users() || caller.account().isEmpty()) {
+            requireRight(description, caller);
+        }
+    }
+
+    private static void requireToken(Caller caller) {
+        if (!caller.rights().contains(Right.TOKEN)) {
+            throw Token.refusal("a token is needed");
+        }
     }
 
     /** Whether a user calls it for their own account. */
@@ -209,9 +223,7 @@ public final class Access {
 
     /** Returns the caller, if they may upload or download files. */
     public static Caller requireFiles(Caller caller, boolean isUpload) {
-        if (!caller.rights().contains(Right.TOKEN)) {
-            throw Token.refusal("a token is needed");
-        }
+        requireToken(caller);
         if (!caller.rights().contains(Right.CONTENT) || (isUpload && caller.isReadOnly())) {
             throw denied("files need the right content, and uploads the right to make changes");
         }

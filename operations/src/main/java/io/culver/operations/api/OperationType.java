@@ -3,6 +3,7 @@ package io.culver.operations.api;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What the record of an operation declares. */
 public record OperationType(Class<? extends Operation<?>> record) {
@@ -19,13 +20,17 @@ public record OperationType(Class<? extends Operation<?>> record) {
 
     /** As {@link #resultOf}. */
     public Class<?> result() {
-        for (Type type : record.getGenericInterfaces()) {
-            if (type instanceof ParameterizedType declared
-                    && declared.getRawType().equals(Operation.class)) {
-                return (Class<?>) declared.getActualTypeArguments()[0];
-            }
-        }
-        throw new IllegalStateException(record + " must implement Operation itself");
+        return declaredResults(record).findFirst().orElseThrow();
+    }
+
+    private static Stream<Class<?>> declaredResults(Type type) {
+        return switch (type) {
+            case ParameterizedType it when it.getRawType().equals(Operation.class) ->
+                    Stream.of((Class<?>) it.getActualTypeArguments()[0]);
+            case Class<?> it ->
+                    Stream.of(it.getGenericInterfaces()).flatMap(OperationType::declaredResults);
+            default -> Stream.empty();
+        };
     }
 
     public Description description() {

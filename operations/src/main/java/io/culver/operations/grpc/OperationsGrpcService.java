@@ -127,34 +127,40 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                 responses,
                 out -> {
                     RunResponse last =
-                            call.step(() -> {
-                                Operation<?> operation =
-                                        RecordJson.readArguments(
-                                                type.get(), request.getArguments());
-                                call.name(operation.audit());
-                                access.check(operation, on);
-                                return request.getAsTask() && operation.isTask()
-                                        ? RunResponse.newBuilder()
-                                                .setTask(
-                                                        on.get(TaskStarter.class)
-                                                                .start(operation, on))
-                                                .build()
-                                        : response(
-                                                operation,
-                                                on.onBehalf(() ->
-                                                        operation.run(
-                                                                on,
-                                                                it ->
-                                                                        out.accept(
-                                                                                progress(
-                                                                                        call,
-                                                                                        operation,
-                                                                                        it, on)))),
-                                                on);
-                            });
+                            call.step(() ->
+                                    run(call, request, read(type.get(), request, on), on, out));
                     call.end("");
                     out.accept(last);
                 });
+    }
+
+    /** A missing token or right is named before a wrong argument. */
+    private static Operation<?> read(OperationType type, RunRequest request, Services on) {
+        try {
+            return RecordJson.readArguments(type, request.getArguments());
+        } catch (MailException invalid) {
+            Access.requireAnyUse(type.description(), on.caller());
+            throw invalid;
+        }
+    }
+
+    private RunResponse run(
+            AuditedCall call,
+            RunRequest request,
+            Operation<?> operation,
+            Services on,
+            Consumer<RunResponse> out) {
+        call.name(operation.audit());
+        access.check(operation, on);
+        if (request.getAsTask() && operation.isTask()) {
+            return RunResponse.newBuilder()
+                    .setTask(on.get(TaskStarter.class).start(operation, on))
+                    .build();
+        }
+        Record result =
+                on.onBehalf(() ->
+                        operation.run(on, it -> out.accept(progress(call, operation, it, on))));
+        return response(operation, result, on);
     }
 
     /** A stream can last for months, so it ends when its token does. */

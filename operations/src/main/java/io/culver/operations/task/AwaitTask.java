@@ -10,7 +10,7 @@ import io.culver.operations.api.Services;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Fails with {@code INVALID} if the caller has no such task. */
+/** Fails with {@code NO_SUCH_TARGET} if the caller has no such task. */
 @Description(
         name = "task wait",
         right = Right.TOKEN,

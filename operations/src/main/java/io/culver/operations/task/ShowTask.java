@@ -8,7 +8,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 
-/** Fails with {@code INVALID} if the caller has no such task. */
+/** Fails with {@code NO_SUCH_TARGET} if the caller has no such task. */
 @Description(
         name = "task show",
         right = Right.TOKEN,

@@ -26,7 +26,8 @@ record VisibleTasks(Services on) {
         return on.get(TaskRows.class)
                 .find(number)
                 .filter(this::has)
-                .orElseThrow(() -> new MailException(MailError.INVALID, "no such task: " + number));
+                .orElseThrow(() ->
+                        new MailException(MailError.NO_SUCH_TARGET, "no such task: " + number));
     }
 
     boolean has(TaskRow row) {

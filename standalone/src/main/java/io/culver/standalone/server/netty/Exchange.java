@@ -5,13 +5,9 @@ import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.culver.model.MailException;
-import io.micronaut.core.io.buffer.ByteArrayBufferFactory;
-import io.micronaut.http.ByteBodyHttpResponseWrapper;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
 import io.micronaut.http.MutableHttpResponse;
-import io.micronaut.http.body.ByteBodyFactory;
-import io.micronaut.http.body.stream.InputStreamByteBody;
 import io.micronaut.http.server.netty.NettyHttpRequest;
 import io.netty.channel.Channel;
 import java.io.IOException;
@@ -25,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.OptionalLong;
 import org.apache.commons.io.input.ProxyInputStream;
 
 /** One request and its response, between Micronaut and a {@link Site}. */
@@ -114,14 +109,7 @@ final class Exchange {
         return switch (response.body()) {
             case Response.Whole(var octets) ->
                     octets.size() == 0 ? head : head.body(octets.toArray());
-            case Response.Streamed streamed -> {
-                var bodies = ByteBodyFactory.createDefault(ByteArrayBufferFactory.INSTANCE);
-                InputStream octets = new ResponsePipe(streamed, channel);
-                yield ByteBodyHttpResponseWrapper.wrap(
-                        head,
-                        InputStreamByteBody.create(
-                                octets, OptionalLong.empty(), Thread::startVirtualThread, bodies));
-            }
+            case Response.Streamed streamed -> head.body(new ResponsePipe(streamed, channel));
         };
     }
 

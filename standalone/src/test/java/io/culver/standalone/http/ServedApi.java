@@ -1,0 +1,204 @@
+package io.culver.standalone.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.culver.http.api.Route;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.Operations;
+import io.culver.operations.access.AddAdministrator;
+import io.culver.operations.access.LogIn;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.config.Settings;
+import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A server with all roles and its HTTP port, and a client for it. */
+final class ServedApi implements AutoCloseable {
+    static final String PASSWORD = "correct horse";
+    static final JsonMapper JSON = new JsonMapper();
+
+    /** Of {@link #PASSWORD}; adding an account with it takes no time. */
+    static final String HASH = "{PLAIN}" + PASSWORD;
+
+    final CulverServer server;
+    private final AdministrationClient administration;
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+    /** A response. */
+    record Answer(int status, String body) {
+        JsonNode json() {
+            try {
+                return JSON.readTree(body);
+            } catch (IOException e) {
+                throw new AssertionError(body, e);
+            }
+        }
+
+        JsonNode ok() {
+            assertEquals(200, status, body);
+            return json();
+        }
+    }
+
+    ServedApi(Path data, Map<String, Object> more) throws IOException {
+        Map<String, Object> keys = new HashMap<>();
+        keys.put("culver.data", data.toString());
+        keys.put("culver.imap.port", 0);
+        keys.put("culver.imap.tls-port", 0);
+        keys.put("culver.imap.insecure-plaintext-login", true);
+        keys.put("culver.http.enabled", true);
+        keys.put("culver.http.port", 0);
+        keys.put("culver.http.calls-per-second", 100_000);
+        keys.put("culver.http.trusted-proxies", "127.0.0.1");
+        keys.putAll(more);
+        server = CulverServer.start(Settings.of(keys));
+        administration = server.administration().orElseThrow();
+    }
+
+    <R extends Record> R run(Operation<R> operation) {
+        return new OperationsClient(administration.channel()).run(operation);
+    }
+
+    /** Adds an administrator, and returns their token. */
+    String administrator(String name, boolean isSupport, boolean isReadOnly, String... domains) {
+        var add =
+                new AddAdministrator(
+                        new LoginName(name),
+                        Stream.of(domains).map(DomainName::new).toList(),
+                        isSupport,
+                        isReadOnly,
+                        Optional.empty());
+        return TextForms.format(run(add).token());
+    }
+
+    /** Logs in as the console does, and returns the token. */
+    String logIn(String name, String password) {
+        return TextForms.format(
+                run(new LogIn(
+                                Optional.of(new LoginName(name)),
+                                Secret.of(password),
+                                Optional.empty()))
+                        .token());
+    }
+
+    ImapClient imap(String name) {
+        var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
+        var _ = client.read();
+        client.login(name, PASSWORD).orThrow();
+        return client;
+    }
+
+    URI uri(String path) {
+        return URI.create("http://127.0.0.1:" + server.http().orElseThrow().getPort() + path);
+    }
+
+    HttpRequest.Builder request(String token, String path) {
+        var request = HttpRequest.newBuilder(uri(path));
+        return token.isEmpty() ? request : request.header("Authorization", "Bearer " + token);
+    }
+
+    Answer send(HttpRequest.Builder request) {
+        HttpResponse<String> response = send(request, HttpResponse.BodyHandlers.ofString());
+        return new Answer(response.statusCode(), response.body());
+    }
+
+    <T> HttpResponse<T> send(HttpRequest.Builder request, HttpResponse.BodyHandler<T> body) {
+        try {
+            return http.send(request.build(), body);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+    }
+
+    Answer post(String token, String path, String body) {
+        return send(
+                request(token, "/api/v1/" + path).POST(HttpRequest.BodyPublishers.ofString(body)));
+    }
+
+    /** Calls the route of a command. The names of the arguments alternate with their values. */
+    Answer call(String token, String command, Object... arguments) {
+        Map<String, Object> named = new LinkedHashMap<>();
+        for (int i = 0; i < arguments.length; i += 2) {
+            named.put((String) arguments[i], arguments[i + 1]);
+        }
+        return call(request(token, ""), new Route(Operations.named(command).orElseThrow()), named);
+    }
+
+    /** Of a stream, it returns the first line. */
+    Answer call(HttpRequest.Builder request, Route route, Map<String, Object> arguments) {
+        if (route.method().equals("POST")) {
+            request.uri(uri(route.path()))
+                    .POST(
+                            HttpRequest.BodyPublishers.ofString(
+                                    JSON.valueToTree(arguments).toString()));
+        } else {
+            request.uri(uri(route.path() + "?" + query(arguments)));
+        }
+        HttpResponse<Stream<String>> response = send(request, HttpResponse.BodyHandlers.ofLines());
+        try (Stream<String> lines = response.body()) {
+            return new Answer(
+                    response.statusCode(),
+                    lines.limit(route.isStream() ? 1 : 2).collect(Collectors.joining()));
+        }
+    }
+
+    private static String query(Map<String, Object> arguments) {
+        return arguments.entrySet().stream()
+                .flatMap(it ->
+                        (it.getValue() instanceof List<?> many ? many : List.of(it.getValue()))
+                                .stream()
+                                        .map(value ->
+                                                it.getKey()
+                                                        + "="
+                                                        + URLEncoder.encode(
+                                                                value.toString(),
+                                                                StandardCharsets.UTF_8)))
+                .collect(Collectors.joining("&"));
+    }
+
+    /** The answer itself, or that of {@code task wait} when the task that it started has ended. */
+    Answer awaited(String token, Answer answer) {
+        if (answer.status() != 202) {
+            return answer;
+        }
+        while (true) {
+            Answer task = call(token, "task wait", "task", answer.json().get("task").asLong());
+            if (!task.ok().path("state").asText().matches("waiting|running")) {
+                return task;
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        http.shutdownNow();
+        administration.close();
+        server.close();
+    }
+}
