@@ -236,6 +236,8 @@ class RestoreMailTest {
         restore(then, "a");
         AccountState before = owner().current();
 
+        assertRefused(MailError.ALREADY_EXISTS, () -> restore(then, "a"));
+        rig.append(owner(), "Restored/a", 1); // now it is no interrupted restore
         assertRefused(MailError.ALREADY_EXISTS, () -> restore(then));
         execute(new Request.SetQuota(Map.of(QuotaResource.MESSAGE, new QuotaSetting.AtMost(7))));
         assertRefused(MailError.OVER_QUOTA, () -> restore(then, "b"));
