@@ -24,7 +24,6 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -182,13 +181,7 @@ final class MessageDecisions {
 
     Decision removeCopies(Request.RemoveCopies request) {
         MailboxState mailbox = state.requireMailbox(request.mailbox());
-        var copies = new SpareCopies(state, Map.of(mailbox.id(), request.uids()));
-        UidSet.Builder spare = UidSet.builder();
-        mailbox.messages().select(request.uids()).stream()
-                .flatMap(SelectedRows::stream)
-                .filter(it -> copies.isSpare(mailbox, it.email()))
-                .forEach(it -> spare.add(it.uid()));
-        return expunged(mailbox.id(), spare.build());
+        return expunged(mailbox.id(), SpareCopies.among(state, mailbox, request.uids()));
     }
 
     Decision expire(Request.ExpireMessages request) {

@@ -2,52 +2,49 @@ package io.culver.mailbox.domain;
 
 import io.culver.model.EmailId;
 import io.culver.model.Flag;
-import io.culver.model.MailboxId;
+import io.culver.model.MessageRow;
 import io.culver.model.UidSet;
-import java.util.Map;
-import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
-/**
- * Says which of some messages can be expunged without a loss: another message has the same content,
- * has no \Deleted, and is not in Trash or Junk unless this one is.
- */
-public final class SpareCopies {
-    private final AccountState state;
-    private final Roaring64NavigableMap anywhere = new Roaring64NavigableMap();
-    private final Roaring64NavigableMap undiscarded = new Roaring64NavigableMap();
+/** Finds the messages that can be expunged without a loss. */
+final class SpareCopies {
+    private SpareCopies() {}
 
     /**
-     * Visits all messages of the account.
-     *
-     * @param candidates the messages that may be expunged, which do not count as other copies
+     * Those of the candidates whose content another message has, which has no \Deleted, and is not
+     * in Trash or Junk unless they are. Visits all messages of the account.
      */
-    public SpareCopies(AccountState state, Map<MailboxId, UidSet> candidates) {
-        this.state = state;
-        var wanted = new Roaring64NavigableMap();
-        candidates.forEach((mailbox, uids) ->
-                state.requireMailbox(mailbox).messages().select(uids).stream()
+    static UidSet among(AccountState state, MailboxState mailbox, UidSet candidates) {
+        List<MessageRow> rows =
+                mailbox.messages().select(candidates).stream()
                         .flatMap(SelectedRows::stream)
-                        .forEach(it -> wanted.addLong(it.email().value())));
-        for (MailboxState mailbox : state.mailboxes()) {
-            UidSet excluded = candidates.getOrDefault(mailbox.id(), UidSet.EMPTY);
-            boolean isDiscarded = DiscardedMail.kindOf(state, mailbox).isPresent();
-            for (Segment segment : mailbox.messages().segments()) {
-                for (int row = 0; row < segment.count(); row++) {
-                    long email = segment.contents().emails[row];
-                    if (wanted.contains(email)
-                            && !excluded.contains(segment.uid(row))
-                            && !segment.flags().get(row).contains(Flag.DELETED)) {
-                        (isDiscarded ? anywhere : undiscarded).addLong(email);
-                    }
+                        .toList();
+        Set<EmailId> alone =
+                rows.stream().map(MessageRow::email).collect(Collectors.toCollection(HashSet::new));
+        boolean isDiscarded = DiscardedMail.kindOf(state, mailbox).isPresent();
+        for (MailboxState other : state.mailboxes()) {
+            if (isDiscarded || DiscardedMail.kindOf(state, other).isEmpty()) {
+                removeFound(
+                        alone, other, other.id().equals(mailbox.id()) ? candidates : UidSet.EMPTY);
+            }
+        }
+        UidSet.Builder spare = UidSet.builder();
+        rows.stream().filter(it -> !alone.contains(it.email())).forEach(it -> spare.add(it.uid()));
+        return spare.build();
+    }
+
+    private static void removeFound(Set<EmailId> emails, MailboxState mailbox, UidSet ignored) {
+        for (Segment segment : mailbox.messages().segments()) {
+            for (int row = 0; row < segment.count() && !emails.isEmpty(); row++) {
+                if (emails.contains(segment.email(row))
+                        && !ignored.contains(segment.uid(row))
+                        && !segment.flags().get(row).contains(Flag.DELETED)) {
+                    emails.remove(segment.email(row));
                 }
             }
         }
-        anywhere.or(undiscarded);
-    }
-
-    /** Whether a candidate in this mailbox can be expunged. */
-    public boolean isSpare(MailboxState mailbox, EmailId email) {
-        return (DiscardedMail.kindOf(state, mailbox).isPresent() ? anywhere : undiscarded)
-                .contains(email.value());
     }
 }

@@ -94,9 +94,8 @@ final class MailboxTrails {
             isRenamed = false;
             for (var it : List.copyOf(wanted)) {
                 boolean isBack = plan.nameOf(it.getKey()).equals(Optional.of(it.getValue()));
-                if (isBack
-                        ? !waitsFor(it.getValue(), wanted, plan)
-                        : plan.rename(it.getKey(), it.getValue())) {
+                if (!waitsFor(it.getValue(), wanted, plan)
+                        && (isBack || plan.rename(it.getKey(), it.getValue()))) {
                     wanted.remove(it);
                     isRenamed = true;
                 }

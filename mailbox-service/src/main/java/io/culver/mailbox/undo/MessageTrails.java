@@ -66,8 +66,8 @@ final class MessageTrails implements MailVisitor {
         return mailboxes;
     }
 
-    Map<MailboxId, Map<Uid, Trail>> existing() {
-        return existing;
+    Map<Uid, Trail> existingIn(MailboxId mailbox) {
+        return existing.getOrDefault(mailbox, Map.of());
     }
 
     Stream<Expunged> expunged() {
@@ -109,7 +109,7 @@ final class MessageTrails implements MailVisitor {
 
     /** Visits those of the messages that have a trail. All get one in a change of the program. */
     private void follow(MailboxState mailbox, UidSet uids, Followed action) {
-        if (!isByProgram && existing.getOrDefault(mailbox.id(), Map.of()).isEmpty()) {
+        if (!isByProgram && existingIn(mailbox.id()).isEmpty()) {
             return;
         }
         Map<Uid, Trail> trails = in(mailbox.id());

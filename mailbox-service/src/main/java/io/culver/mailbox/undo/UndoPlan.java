@@ -3,15 +3,14 @@ package io.culver.mailbox.undo;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.Messages;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
-import io.culver.mailbox.domain.SpareCopies;
 import io.culver.mailbox.history.EmailSet;
 import io.culver.mailbox.history.RecoveryPlan;
 import io.culver.model.EmailId;
 import io.culver.model.Flag;
+import io.culver.model.Flags;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.MessageRow;
@@ -22,18 +21,30 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Turns the trails of a program's changes into the plan that takes them back. */
 final class UndoPlan {
     private final MessageTrails trails;
     private final AccountState now;
     private final RecoveryPlan plan;
-    private final Map<MailboxName, EmailSet> contents = new HashMap<>();
 
-    /** The contents that return to a mailbox outside Trash and Junk. */
-    private final EmailSet returning = new EmailSet();
+    /** The contents that mailboxes keep, as far as they were needed. */
+    private final Map<MailboxName, EmailSet> staying = new HashMap<>();
 
-    private final Map<MailboxId, UidSet.Builder> copies = new HashMap<>();
+    /** The contents that are moved to each mailbox; it gets no deleted copy of them beside. */
+    private final Map<MailboxName, EmailSet> moved = new HashMap<>();
+
+    /** The contents that the account will have without \Deleted, not counting the copies. */
+    private final EmailSet surviving = new EmailSet();
+
+    /** The same outside Trash and Junk. */
+    private final EmailSet undiscarded = new EmailSet();
+
+    private final List<Copy> copies = new ArrayList<>();
+
+    /** A message that the program made. */
+    private record Copy(MailboxId mailbox, Uid uid, EmailId email) {}
 
     private UndoPlan(MessageTrails trails, AccountState now) {
         this.trails = trails;
@@ -45,52 +56,70 @@ final class UndoPlan {
     static RecoveryPlan of(MessageTrails trails, AccountState now) {
         var undo = new UndoPlan(trails, now);
         trails.mailboxes().plan(undo.plan);
-        trails.existing().forEach(undo::putBack);
+        now.mailboxes().forEach(undo::putBack);
         undo.restore();
         undo.removeCopies();
         undo.plan.keep(trails.kept());
         return undo.plan;
     }
 
-    private void putBack(MailboxId mailbox, Map<Uid, Trail> here) {
+    private static Stream<MessageRow> rows(MailboxState mailbox) {
+        return mailbox.messages().all().stream().flatMap(SelectedRows::stream);
+    }
+
+    private void putBack(MailboxState mailbox) {
+        Map<Uid, Trail> here = trails.existingIn(mailbox.id());
         UidSet.Builder uids = UidSet.builder();
         here.keySet().forEach(uids::add);
-        now.requireMailbox(mailbox).messages().select(uids.build()).stream()
+        mailbox.messages().select(uids.build()).stream()
                 .flatMap(SelectedRows::stream)
-                .forEach(it -> putBack(mailbox, it, Objects.requireNonNull(here.get(it.uid()))));
+                .forEach(it ->
+                        putBack(mailbox.id(), it, Objects.requireNonNull(here.get(it.uid()))));
     }
 
     private void putBack(MailboxId mailbox, MessageRow message, Trail trail) {
         if (trail.home == null) {
-            copies.computeIfAbsent(mailbox, _ -> UidSet.builder()).add(message.uid());
+            copies.add(new Copy(mailbox, message.uid(), message.email()));
             return;
         }
         MailboxName present = plan.nameOf(mailbox).orElseThrow();
         MailboxName home = trails.mailboxes().home(trail.home, plan);
-        if (!home.equals(present) && has(home, message.email())) {
+        if (!home.equals(present) && keeps(home, message.email())) {
             plan.keep(1);
+            survives(present, message.email(), message.flags());
         } else {
             plan.put(mailbox, message, trail.flags, home);
-            if (!trail.flags.contains(Flag.DELETED)) {
-                returns(home, message.email());
-            }
+            moved.computeIfAbsent(home, _ -> new EmailSet()).add(message.email());
+            survives(home, message.email(), trail.flags);
         }
     }
 
-    private boolean has(MailboxName mailbox, EmailId email) {
-        return contents.computeIfAbsent(
-                        mailbox,
-                        _ ->
-                                EmailSet.of(
-                                        plan.named(mailbox)
-                                                .map(MailboxState::messages)
-                                                .orElse(Messages.NONE)))
+    /** Whether a mailbox has this content in a message that the program has not put there. */
+    private boolean keeps(MailboxName name, EmailId email) {
+        return staying.computeIfAbsent(
+                        name, _ -> plan.named(name).map(this::staying).orElseGet(EmailSet::new))
                 .contains(email);
     }
 
-    private void returns(MailboxName home, EmailId email) {
-        if (DiscardedMail.kindOf(now, home).isEmpty()) {
-            returning.add(email);
+    private EmailSet staying(MailboxState mailbox) {
+        Map<Uid, Trail> here = trails.existingIn(mailbox.id());
+        EmailSet emails = new EmailSet();
+        rows(mailbox)
+                .forEach(it -> {
+                    Trail trail = here.get(it.uid());
+                    if (trail == null || mailbox.id().equals(trail.home)) {
+                        emails.add(it.email());
+                    }
+                });
+        return emails;
+    }
+
+    private void survives(MailboxName mailbox, EmailId email, Flags flags) {
+        if (!flags.contains(Flag.DELETED)) {
+            surviving.add(email);
+            if (DiscardedMail.kindOf(now, mailbox).isEmpty()) {
+                undiscarded.add(email);
+            }
         }
     }
 
@@ -105,9 +134,10 @@ final class UndoPlan {
                         return;
                     }
                     MailboxName home = trails.mailboxes().home(it.home(), plan);
-                    if (!has(home, email)) {
+                    if (!keeps(home, email)
+                            && !moved.computeIfAbsent(home, _ -> new EmailSet()).contains(email)) {
                         restored.computeIfAbsent(home, _ -> new ArrayList<>()).add(it.message());
-                        returns(home, email);
+                        survives(home, email, Flags.NONE);
                     }
                 });
         restored.forEach((home, messages) -> plan.restore(home, messages::stream));
@@ -115,19 +145,24 @@ final class UndoPlan {
 
     /** Plans only what {@link Request.RemoveCopies} will do, so that a preview is right. */
     private void removeCopies() {
-        Map<MailboxId, UidSet> all = new HashMap<>();
-        copies.forEach((mailbox, uids) -> all.put(mailbox, uids.build()));
-        if (all.isEmpty()) {
+        if (copies.isEmpty()) {
             return;
         }
-        var spare = new SpareCopies(now, all);
-        all.forEach((id, uids) -> {
-            MailboxState mailbox = now.requireMailbox(id);
-            mailbox.messages().select(uids).stream()
-                    .flatMap(SelectedRows::stream)
-                    .filter(it ->
-                            returning.contains(it.email()) || spare.isSpare(mailbox, it.email()))
-                    .forEach(it -> plan.removeCopy(id, it.uid()));
-        });
+        EmailSet copied = new EmailSet();
+        copies.forEach(it -> copied.add(it.email()));
+        for (MailboxState mailbox : now.mailboxes()) {
+            MailboxName name = plan.nameOf(mailbox.id()).orElseThrow();
+            Map<Uid, Trail> here = trails.existingIn(mailbox.id());
+            rows(mailbox)
+                    .filter(it -> copied.contains(it.email()) && !here.containsKey(it.uid()))
+                    .forEach(it -> survives(name, it.email(), it.flags()));
+        }
+        for (Copy it : copies) {
+            boolean isDiscarded =
+                    DiscardedMail.kindOf(now, plan.nameOf(it.mailbox()).orElseThrow()).isPresent();
+            if ((isDiscarded ? surviving : undiscarded).contains(it.email())) {
+                plan.removeCopy(it.mailbox(), it.uid());
+            }
+        }
     }
 }

@@ -204,7 +204,7 @@ class MissingMailTest {
     void aRestoreBelowAFolderIsContinuedAndMadeOnce() {
         past.fill("A", 4500);
         phone.copy("A", "A", 1);
-        Instant then = past.clock.instant();
+        Instant then = past.clock.instant().minusMillis(1);
         Function<RecoveryRun, Recovered> restore =
                 run ->
                         past.restore.restore(

@@ -8,6 +8,7 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
+import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.MissingMail;
 import io.culver.mailbox.history.RecoveryRun;
 import io.culver.mailbox.history.RestoreMail;
@@ -100,9 +101,31 @@ final class PastRig {
                                 + it.email().value()
                                 + (it.flags().isEmpty() ? "" : it.flags().toString()))
                 .sorted(
-                        Comparator.comparing(String::length)
+                        Comparator.comparingInt(String::length)
                                 .thenComparing(Comparator.naturalOrder()))
                 .collect(Collectors.joining());
+    }
+
+    /** All changes, for the message of a failure. */
+    String history() {
+        var lines = new StringBuilder();
+        var all =
+                new AccountHistory.ChangeFilter(
+                        Optional.empty(), Optional.empty(), Optional.empty());
+        new AccountHistory(node, groups)
+                .list(
+                        ACCOUNT,
+                        all,
+                        it -> {
+                            String by =
+                                    it.author().origin() instanceof Origin.Login login
+                                            ? login.session()
+                                            : "-";
+                            lines.append(
+                                    "%s %s %s %s%n"
+                                            .formatted(by, it.kind(), it.mailbox(), it.detail()));
+                        });
+        return lines.toString();
     }
 
     /** A run that is interrupted before the batch with this number. */

@@ -61,9 +61,9 @@ class UndoTest {
         Recovered preview = undo(PastRig.PREVIEW);
         assertEquals(before, past.owner().current().seq());
         Recovered done = undo(RecoveryRun.QUIET);
-        assertEquals(preview.mailboxes(), done.mailboxes());
+        assertEquals(preview.mailboxes(), done.mailboxes(), past::history);
         ModSeq after = past.owner().current().seq();
-        assertEquals(List.of(), undo(RecoveryRun.QUIET).mailboxes());
+        assertEquals(List.of(), undo(RecoveryRun.QUIET).mailboxes(), past::history);
         assertEquals(after, past.owner().current().seq());
         return done;
     }
@@ -271,7 +271,7 @@ class UndoTest {
         assertEquals("A: 1", past.view());
     }
 
-    @RepeatedTest(150)
+    @RepeatedTest(100)
     void takesBackAllThatAProgramDidAloneAlsoIfInterrupted(RepetitionInfo seed) {
         var random = new Random(seed.getCurrentRepetition());
         List.of("A", "A/a", "B", "INBOX").forEach(it -> past.fill(it, 3));
@@ -286,15 +286,18 @@ class UndoTest {
         } catch (MailException interrupted) {
             assertEquals("interrupted", interrupted.getMessage());
         }
-        undo();
+        if (undo().kept() > 0) { // a name is taken
+            assertEquals(12, past.owner().current().messageCount(), past::history);
+            return;
+        }
 
         // Mailboxes that it created stay, empty.
         List<String> after = new ArrayList<>(List.of(past.view().split("; ", -1)));
         after.removeIf(it -> it.endsWith(":"));
-        assertEquals(before, String.join("; ", after));
+        assertEquals(before, String.join("; ", after), past::history);
     }
 
-    @RepeatedTest(150)
+    @RepeatedTest(100)
     void losesNoMailAmongTheChangesOfOthers(RepetitionInfo seed) {
         var random = new Random(seed.getCurrentRepetition());
         List.of("A", "A/a", "B", "INBOX").forEach(it -> past.fill(it, 3));

@@ -13,6 +13,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Paged;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.WrongUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -45,8 +46,7 @@ public record ListMessages(
         implements Operation<ListMessages.Listed>, Paged {
     public ListMessages {
         if (loss.isPresent() == mailbox.isPresent() || (loss.isPresent() && at.isPresent())) {
-            throw new IllegalArgumentException(
-                    "give either a loss, or a mailbox with or without a time");
+            throw new WrongUsage("give either a loss, or a mailbox with or without a time");
         }
     }
 

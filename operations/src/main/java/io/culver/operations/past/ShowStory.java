@@ -17,6 +17,7 @@ import io.culver.operations.api.PrivateText;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.api.WrongUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public record ShowStory(
         implements Operation<ShowStory.Stories> {
     public ShowStory {
         if (emailId.isPresent() == messageId.isPresent()) {
-            throw new IllegalArgumentException("give either an EMAILID or a Message-ID");
+            throw new WrongUsage("give either an EMAILID or a Message-ID");
         }
     }
 

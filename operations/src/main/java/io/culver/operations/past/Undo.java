@@ -14,6 +14,7 @@ import io.culver.operations.api.Description;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.WrongUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -69,11 +70,11 @@ public record Undo(
         implements Recovery.Recovers {
     public Undo {
         if (sessions.isEmpty() && credential.isEmpty() && program.isEmpty() && guest.isEmpty()) {
-            throw new IllegalArgumentException(
+            throw new WrongUsage(
                     "name a session, a credential, a program or a guest; account activity lists them");
         }
         if (until.filter(it -> !it.isAfter(since)).isPresent()) {
-            throw new IllegalArgumentException("until must be later than since");
+            throw new WrongUsage("until must be later than since");
         }
     }
 
