@@ -8,6 +8,7 @@ import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
@@ -48,7 +49,7 @@ public record BringBack(
                 List<EmailId> emailIds,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Recovery.Recovers {
+        implements Operation<Recovery>, Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-bring-back" : "bring-back").withAccount(account);

@@ -6,6 +6,7 @@ import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
@@ -42,7 +43,7 @@ public record RestoreMailboxes(
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Recovery.Recovers {
+        implements Operation<Recovery>, Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-restore" : "restore-mailboxes").withAccount(account);

@@ -8,6 +8,7 @@ import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
@@ -49,7 +50,7 @@ public record UndeleteMessages(
                 Optional<MailboxName> into,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Recovery.Recovers {
+        implements Operation<Recovery>, Recovery.Recovers {
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-undelete" : "undelete-messages").withAccount(account);

@@ -11,6 +11,7 @@ import io.culver.model.MailException;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
+import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
@@ -67,7 +68,7 @@ public record Undo(
                 Optional<Instant> until,
         @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
                 boolean preview)
-        implements Recovery.Recovers {
+        implements Operation<Recovery>, Recovery.Recovers {
     public Undo {
         if (sessions.isEmpty() && credential.isEmpty() && program.isEmpty() && guest.isEmpty()) {
             throw new WrongUsage(
