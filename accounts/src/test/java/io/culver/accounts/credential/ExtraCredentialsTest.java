@@ -218,6 +218,33 @@ class ExtraCredentialsTest {
 
     /** An LDAP directory can know a user by other names than Culver. */
     @Test
+    void aConfirmedCodeTurnsTheSecondFactorOnAndIsUsed() {
+        Octets seed = secondFactors.newSeed();
+        secondFactors.require(ACCOUNT);
+        String code = OneTimeCode.at(seed, clock.instant());
+        secondFactors.confirm(
+                ACCOUNT, OneTimeCode.parseSeed(OneTimeCode.formatSeed(seed)), code, () -> {});
+
+        assertEquals(SecondFactors.Kind.CODES, secondFactors.kind(ACCOUNT));
+        assertRefused("The one-time code was used before", PASSWORD + code);
+        Octets other = secondFactors.newSeed();
+        var refusal =
+                assertThrows(
+                        MailException.class,
+                        () ->
+                                secondFactors.confirm(
+                                        ACCOUNT,
+                                        other,
+                                        OneTimeCode.at(other, clock.instant()),
+                                        () -> {}));
+        assertEquals(MailError.ALREADY_EXISTS, refusal.error());
+        assertEquals(
+                ACCOUNT,
+                logIn(PASSWORD + OneTimeCode.at(seed, clock.instant().plusSeconds(30))).account());
+        assertThrows(IllegalArgumentException.class, () -> OneTimeCode.parseSeed("AAAA"));
+    }
+
+    @Test
     void aSecondFactorHoldsForOtherNamesOfAnotherSource() {
         var bob = new LoginName("bob@example.org");
         var sources =

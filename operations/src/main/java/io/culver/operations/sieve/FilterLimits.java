@@ -11,8 +11,5 @@ final class FilterLimits {
     /** Rules of an account: each message is compared with all. */
     static final int RULES = 100;
 
-    /** Aliases that a note names. */
-    static final int ADDRESSES = 50;
-
     private FilterLimits() {}
 }

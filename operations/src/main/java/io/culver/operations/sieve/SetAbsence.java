@@ -111,7 +111,6 @@ public record SetAbsence(
                                 .map(LoginName::value)
                                 .filter(name -> name.contains("@"))
                                 .limit(1))
-                .limit(FilterLimits.ADDRESSES)
                 .toList();
     }
 

@@ -79,6 +79,9 @@ final class SimpleFilters {
         NavigableMap<ScriptName, String> texts = new TreeMap<>(scripts.texts());
         texts.put(ABSENCE, note.script());
         var next = new SimpleFilters(new UserScripts(texts, scripts.active()));
+        if (!isActive(RULES) && next.runs(ABSENCE)) { // the user's own script includes it
+            return changes;
+        }
         // Edited rules stay as they are, which is enough unless the note has to start.
         if (rules().isPresent() || (note.isOn() && !next.runs(ABSENCE))) {
             changes.putAll(next.with(requireRules().rules(), note.isOn()));

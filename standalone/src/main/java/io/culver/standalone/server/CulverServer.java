@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.file.PrivateFiles;
 import io.culver.imap.ImapFrontend;
 import io.culver.lmtp.LmtpFrontend;
+import io.culver.operations.api.Services;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
@@ -170,6 +171,11 @@ public final class CulverServer implements AutoCloseable {
     /** A client for the operator's calls, if this process serves them. */
     public Optional<AdministrationClient> administration() {
         return mailbox.administration();
+    }
+
+    /** What the operator's operations work on, if this process runs them. */
+    public Optional<Services> operations() {
+        return mailbox.operations();
     }
 
     MeterRegistry meters() {

@@ -10,6 +10,7 @@ import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
+import io.culver.operations.api.Services;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
@@ -44,6 +45,10 @@ final class MailboxRole {
         this.settings = process.settings();
         this.closers = process.closers();
         this.tracing = process.tracing();
+    }
+
+    Optional<Services> operations() {
+        return administration.map(it -> it.operations().services());
     }
 
     /** Starts a node that other processes call. */

@@ -1,0 +1,85 @@
+package io.culver.standalone;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.operations.access.Access;
+import io.culver.operations.access.AddAdministrator;
+import io.culver.operations.access.Callers;
+import io.culver.operations.access.LogIn;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.OperationType;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.TextForms;
+import io.culver.standalone.server.CulverServer;
+import java.util.List;
+import java.util.Optional;
+
+/** Runs operations of a server as one caller, with the checks of {@link Access}. */
+final class Acting {
+    private final Services on;
+
+    private Acting(Services on) {
+        this.on = on;
+    }
+
+    static Acting asOperator(CulverServer server) {
+        return new Acting(server.operations().orElseThrow());
+    }
+
+    /** The user of an account of {@link Commands#addAccount}, logged in to the console. */
+    Acting asUser(String name) {
+        return by(
+                run(new LogIn(
+                                Optional.of(new LoginName(name)),
+                                Secret.of(Commands.PASSWORD),
+                                Optional.empty()))
+                        .token());
+    }
+
+    /** A new administrator of one domain. */
+    Acting asAdministrator(String name, String domain, boolean isSupport) {
+        return by(
+                run(new AddAdministrator(
+                                new LoginName(name),
+                                List.of(new DomainName(domain)),
+                                isSupport,
+                                false,
+                                Optional.empty()))
+                        .token());
+    }
+
+    private Acting by(Secret token) {
+        return new Acting(on.as(on.get(Callers.class).byToken(TextForms.format(token))));
+    }
+
+    /** Adds an account with the password of {@link Commands}. */
+    LoginName addAccount(String name) {
+        var login = new LoginName(name);
+        var _ = on.accounts().add(login, Secret.of(Commands.PASSWORD));
+        return login;
+    }
+
+    String json(Operation<?> operation) {
+        Access access = on.get(Access.class);
+        access.check(operation, on);
+        return access.shown(operation, operation.run(on), on);
+    }
+
+    <R extends Record> R run(Operation<R> operation) {
+        return RecordJson.readResult(OperationType.resultOf(operation), json(operation));
+    }
+
+    /** Returns the text of the refusal. */
+    String refused(MailError error, Operation<?> operation) {
+        MailException refusal = assertThrows(MailException.class, () -> json(operation));
+        assertEquals(error, refusal.error(), refusal.getMessage());
+        return String.valueOf(refusal.getMessage());
+    }
+}
