@@ -107,7 +107,8 @@ public final class OpenApi {
                             Json.TYPE,
                             started));
         }
-        responses.put("default", problem);
+        responses.put("4XX", problem);
+        responses.put("5XX", problem);
         operation.put("responses", responses);
         return operation;
     }
@@ -125,7 +126,13 @@ public final class OpenApi {
                 schemas.define("FileUploadResult", object(Json.object("file", TEXT), "file"));
         operation.put(
                 "responses",
-                Json.object("200", content("The key.", Json.TYPE, result), "default", problem));
+                Json.object(
+                        "200",
+                        content("The key.", Json.TYPE, result),
+                        "4XX",
+                        problem,
+                        "5XX",
+                        problem));
         return operation;
     }
 
@@ -141,7 +148,9 @@ public final class OpenApi {
                 Json.object(
                         "200",
                         content("The file.", "application/octet-stream", OCTETS),
-                        "default",
+                        "4XX",
+                        problem,
+                        "5XX",
                         problem));
         return operation;
     }

@@ -12,7 +12,10 @@ import io.culver.model.sieve.ScriptText;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.DateTimeParseException;
+import java.time.format.ResolverStyle;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,6 +27,16 @@ import java.util.regex.Pattern;
 public final class TextForms {
     /** An EMAILID as IMAP shows it, or only its number. RFC 8474 §5.1 */
     private static final Pattern EMAIL_ID = Pattern.compile("M?([1-9][0-9]{0,17})");
+
+    /** Generated clients also write an offset as {@code +0100}. RFC 3339 §5.6 */
+    private static final DateTimeFormatter TIME =
+            new DateTimeFormatterBuilder()
+                    .parseCaseInsensitive()
+                    .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
+                    .parseLenient()
+                    .appendOffset("+HH", "Z")
+                    .toFormatter(Locale.ROOT)
+                    .withResolverStyle(ResolverStyle.STRICT);
 
     private static final Map<Class<?>, Function<String, ?>> PARSERS =
             Map.ofEntries(
@@ -83,7 +96,7 @@ public final class TextForms {
     /** In whole milliseconds, as all stored times. */
     private static Instant time(String text) {
         try {
-            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+            return Instant.ofEpochMilli(TIME.parse(text, Instant::from).toEpochMilli());
         } catch (DateTimeParseException | ArithmeticException e) {
             throw new IllegalArgumentException("not a time: " + text, e);
         }

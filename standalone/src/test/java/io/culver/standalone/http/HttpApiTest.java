@@ -24,6 +24,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
@@ -155,6 +156,20 @@ class HttpApiTest {
                                 .POST(
                                         HttpRequest.BodyPublishers.ofByteArray(
                                                 new byte[] {'{', -1}))));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2999-01-01T01:00:00+0100",
+        "2999-01-01T01:00:00.000000+01:00",
+        "2999-01-01T00:00:00Z"
+    })
+    void readsTimesAsClientsWriteThem(String time) {
+        api.call(token, "administrator add", "name", time, "expires", time).ok();
+
+        assertEquals(
+                Set.of("2999-01-01T00:00:00Z"),
+                Set.copyOf(api.call(token, "administrator list").ok().findValuesAsText("expires")));
     }
 
     @Test
