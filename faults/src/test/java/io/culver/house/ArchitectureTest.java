@@ -68,6 +68,8 @@ class ArchitectureTest {
                         "imap",
                         "lmtp",
                         "transfer",
+                        "operations",
+                        "http",
                         "standalone",
                         "testkit",
                         "perf",
@@ -144,6 +146,31 @@ class ArchitectureTest {
                                                         "io.culver.mime..",
                                                         "io.culver.sample..",
                                                         "io.culver.file.."))));
+    }
+
+    /** So whatever the console can do, a panel can, and with the same checks. */
+    @Test
+    void theHttpFrontEndKnowsOnlyOperations() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.http..")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver..")
+                                        .and(
+                                                resideOutsideOfPackages(
+                                                        "io.culver.http..",
+                                                        "io.culver.operations..",
+                                                        "io.culver.proto..",
+                                                        "io.culver.model.."))));
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.http..")
+                        .should()
+                        .dependOnClassesThat()
+                        .haveFullyQualifiedName("io.culver.operations.api.Services"));
     }
 
     @Test
