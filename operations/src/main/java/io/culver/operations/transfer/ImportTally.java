@@ -59,8 +59,8 @@ final class ImportTally implements Migrations.Listener, MigrationListener {
 
     /** Fails with {@code CANNOT} if an import from a server has ended early. */
     Imported result() {
+        progress.accept(now()); // throws after a stop, whose refusals would count as losses
         if (failure.isPresent()) {
-            progress.accept(now());
             throw new MailException(MailError.CANNOT, failure.get());
         }
         return now();
