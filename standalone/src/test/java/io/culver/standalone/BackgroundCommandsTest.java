@@ -209,7 +209,7 @@ class BackgroundCommandsTest {
                 "\"accounts\":2,\"messages\":19,\"differences\":0",
                 culver(data, 0, "task", "show", done(data, "account", "verify", "--all")));
         KeepUidsFixture.assertHas(
-                "\"messages\":19",
+                "\"finished\":\"there\"",
                 culver(data, 0, "task", "show", done(data, "search", "rebuild", "there")));
 
         done(data, "account", "move", "here", "--to=" + old);

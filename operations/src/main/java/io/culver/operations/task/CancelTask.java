@@ -9,7 +9,8 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 
 /**
- * Changes nothing if the task has ended. Fails with {@code INVALID} if the caller has no such task.
+ * Changes nothing if the task has ended. Fails with {@code NO_SUCH_TARGET} if the caller has no
+ * such task.
  */
 @Description(
         name = "task cancel",

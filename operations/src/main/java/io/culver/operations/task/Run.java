@@ -314,6 +314,6 @@ final class Run implements Continuation {
     @Override
     public boolean hasLostClaim() {
         checkClaim();
-        return stop.get() == Stop.LOST;
+        return stop.get() == Stop.LOST || stop.get() == Stop.RELEASED;
     }
 }

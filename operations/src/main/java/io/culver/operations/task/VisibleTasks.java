@@ -21,7 +21,7 @@ import java.util.Optional;
 record VisibleTasks(Services on) {
     static final String NUMBER = "The task's number.";
 
-    /** Fails with {@code INVALID}, whether the task is missing or hidden. */
+    /** Fails with {@code NO_SUCH_TARGET}, whether the task is missing or hidden. */
     TaskRow require(long number) {
         return on.get(TaskRows.class)
                 .find(number)

@@ -30,6 +30,7 @@ import io.grpc.ForwardingClientCall;
 import io.grpc.MethodDescriptor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -164,7 +165,9 @@ class ImportTasksTest extends TaskFixture {
         TaskNode node = node("node");
         node.user(ADA);
         Caller root = node.administrator("root");
-        try (var server = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
+        try (var server =
+                ServerSocketChannel.open()
+                        .bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
             int port = server.socket().getLocalPort();
             var move =
                     new MoveAccounts(

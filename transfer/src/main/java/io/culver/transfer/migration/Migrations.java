@@ -102,8 +102,13 @@ public final class Migrations {
             List<Future<Boolean>> results = new ArrayList<>();
             all.forEach(it -> results.add(threads.submit(() -> step.test(it))));
             boolean isComplete = true;
-            for (Future<Boolean> result : results) {
-                isComplete &= result.get();
+            try {
+                for (Future<Boolean> result : results) {
+                    isComplete &= result.get();
+                }
+            } catch (InterruptedException e) {
+                threads.shutdownNow(); // closing would wait for all of them
+                throw e;
             }
             return isComplete;
         } catch (ExecutionException e) {

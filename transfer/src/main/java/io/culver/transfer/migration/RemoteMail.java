@@ -58,7 +58,7 @@ final class RemoteMail implements AutoCloseable {
             throw e;
         } catch (IOException e) {
             drop();
-            if (++failedAttempts >= ATTEMPTS_MAX) {
+            if (++failedAttempts >= ATTEMPTS_MAX || Thread.currentThread().isInterrupted()) {
                 throw new GivenUpException(e);
             }
             listener.note(server.toString(), "connection lost, retrying: " + e.getMessage());
