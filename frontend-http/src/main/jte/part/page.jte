@@ -5,6 +5,7 @@
 @param Visit v
 @param String title
 @param Content lead = null
+@param boolean isRefreshed = false
 @param Content content
 
 !{var t = v.words();}
@@ -20,6 +21,9 @@
     <link rel="stylesheet" href="${Assets.link("bootstrap.css")}">
     <link rel="stylesheet" href="${Assets.link("console.css")}">
     <script src="${Assets.link("console.js")}"></script>
+    @if(isRefreshed)
+        <noscript><meta http-equiv="refresh" content="3"></noscript>
+    @endif
 </head>
 <body>
 <header class="bg-body border-bottom">

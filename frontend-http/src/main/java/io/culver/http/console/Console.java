@@ -1,7 +1,6 @@
 package io.culver.http.console;
 
 import io.culver.http.console.frame.Assets;
-import io.culver.http.console.frame.Cookie;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
@@ -11,7 +10,6 @@ import io.culver.http.web.Backend;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
-import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.grpc.Status;
 import java.time.Clock;
@@ -48,28 +46,13 @@ public final class Console implements Site {
         Optional<Route> route = Pages.find(request.method(), request.path());
         try {
             visit.readForm();
-            if (!isLoggedIn(visit) && route.filter(it -> !it.isOpen()).isPresent()) {
+            if (!visit.isLoggedIn() && route.filter(it -> !it.isOpen()).isPresent()) {
                 return LoginPage.required(visit);
             }
             return route.map(it -> follow(it, visit))
                     .orElseGet(() -> failed(visit, Failure.of(404, "error.no-page")));
         } catch (RuntimeException e) {
             return failed(visit, failure(e, visit));
-        }
-    }
-
-    private static boolean isLoggedIn(Visit visit) {
-        if (Cookie.LOGIN.in(visit.request()).isEmpty()) {
-            return false;
-        }
-        try {
-            visit.identify();
-            return true;
-        } catch (MailException e) {
-            if (e.error() == MailError.AUTHENTICATION_FAILED) {
-                return false;
-            }
-            throw e;
         }
     }
 
@@ -93,7 +76,8 @@ public final class Console implements Site {
         String path = visit.request().path();
         return switch (cause) {
             case Failure.Refusal refusal -> refusal.failure();
-            case MailException refusal -> Failure.of(refusal, path, visit.words().language());
+            case MailException refusal ->
+                    visit.explain(refusal.error(), String.valueOf(refusal.getMessage()));
             // The records of operations refuse arguments that do not go together.
             case IllegalArgumentException wrong ->
                     Failure.of(400, "error.invalid").withDetail(String.valueOf(wrong.getMessage()));

@@ -13,6 +13,8 @@ import java.util.Optional;
 public enum Cookie {
     /** The token of the login. It ends with the browser. */
     LOGIN,
+    /** The number of a preview, and the key of its file, which addresses must not show. */
+    UPLOAD,
     LANGUAGE,
     THEME,
     ZONE,
@@ -34,7 +36,9 @@ public enum Cookie {
         String life =
                 value.isEmpty()
                         ? "; Max-Age=0"
-                        : this == LOGIN ? "" : "; Max-Age=" + PREFERENCE_LIFE.toSeconds();
+                        : this == LOGIN || this == UPLOAD
+                                ? ""
+                                : "; Max-Age=" + PREFERENCE_LIFE.toSeconds();
         return response.with(
                 "Set-Cookie",
                 nameFor(request)

@@ -3,7 +3,6 @@ package io.culver.http.console.frame;
 import io.culver.http.console.text.Language;
 import io.culver.http.console.text.Words;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import java.util.Optional;
 
 /**
@@ -38,15 +37,11 @@ public record Failure(int status, String key, Optional<String> field, Optional<S
         return new Failure(400, key, Optional.of(field), Optional.empty());
     }
 
-    public static Failure of(MailException refusal, String path, Language language) {
-        return of(refusal.error(), String.valueOf(refusal.getMessage()), path, language);
-    }
-
     /**
      * Takes the text {@code error.PATH.ERROR} if there is one. Otherwise the general one, with the
      * server's words if only they can name the cause.
      */
-    public static Failure of(MailError error, String said, String path, Language language) {
+    static Failure of(MailError error, String said, String path, Language language) {
         String special = Words.key("error" + path.replace('/', '.'), error);
         if (language.has(special)) {
             return of(status(error), special);

@@ -8,7 +8,10 @@ import io.culver.http.web.Backend;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.operations.access.ShowCaller;
+import io.culver.operations.account.ShowAccount;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
@@ -49,9 +52,36 @@ public final class Visit {
         form = Form.of(request, words.zone());
     }
 
-    /** Fails with {@code AUTHENTICATION_FAILED} if the login has ended. */
-    public void identify() {
-        caller = Optional.of(client.run(new ShowCaller()));
+    /** Asks a mailbox node who the {@link #caller} is. */
+    public boolean isLoggedIn() {
+        try {
+            caller = Cookie.LOGIN.in(request).map(_ -> client.run(new ShowCaller()));
+        } catch (MailException e) {
+            if (e.error() != MailError.AUTHENTICATION_FAILED) {
+                throw e;
+            }
+            caller = Optional.empty();
+        }
+        return caller.isPresent();
+    }
+
+    /**
+     * The failure for a refusal. An account that is being moved refuses as an overloaded node does,
+     * so its state decides.
+     */
+    public Failure explain(MailError error, String said) {
+        Optional<LoginName> account = otherAccount().or(this::ownAccount);
+        if (error == MailError.UNAVAILABLE && account.isPresent()) {
+            try {
+                ShowAccount.MailState state = run(new ShowAccount(account.get())).mail();
+                if (state != ShowAccount.MailState.OPEN) {
+                    return Failure.of(503, Words.key("error.mail", state));
+                }
+            } catch (MailException _) {
+                // The node is away, as the refusal says.
+            }
+        }
+        return Failure.of(error, said, request.path(), words.language());
     }
 
     /** The next page shows it, and has its status. */

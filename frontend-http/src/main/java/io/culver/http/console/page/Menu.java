@@ -2,7 +2,23 @@ package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Visit;
 import io.culver.operations.access.ListAdministrators;
+import io.culver.operations.account.ShowAccount;
 import io.culver.operations.api.Operation;
+import io.culver.operations.cluster.ShowCluster;
+import io.culver.operations.domain.ListDomains;
+import io.culver.operations.listing.FindAccounts;
+import io.culver.operations.listing.ListAccounts;
+import io.culver.operations.login.ListAppPasswords;
+import io.culver.operations.login.ListLogins;
+import io.culver.operations.login.ShowSecondFactor;
+import io.culver.operations.mailbox.ListShares;
+import io.culver.operations.past.ComparePast;
+import io.culver.operations.past.ListMissing;
+import io.culver.operations.past.ShowHistory;
+import io.culver.operations.past.ShowStory;
+import io.culver.operations.sieve.ListRules;
+import io.culver.operations.sieve.ShowAbsence;
+import io.culver.operations.task.ListTasks;
 import java.util.List;
 
 /** The pages that a caller may use. */
@@ -13,9 +29,27 @@ public final class Menu {
     /** A page, and the operation without which it would be empty. */
     private record Item(String name, Class<? extends Operation<?>> reads) {}
 
-    private static final List<Item> ACCOUNT = List.of();
+    private static final List<Item> ACCOUNT =
+            List.of(
+                    new Item("account", ShowAccount.class),
+                    new Item("missing", ListMissing.class),
+                    new Item("past", ComparePast.class),
+                    new Item("story", ShowStory.class),
+                    new Item("history", ShowHistory.class),
+                    new Item("devices", ListLogins.class),
+                    new Item("app-passwords", ListAppPasswords.class),
+                    new Item("security", ShowSecondFactor.class),
+                    new Item("absence", ShowAbsence.class),
+                    new Item("filters", ListRules.class),
+                    new Item("sharing", ListShares.class));
     private static final List<Item> ADMINISTRATION =
-            List.of(new Item("administrators", ListAdministrators.class));
+            List.of(
+                    new Item("people", FindAccounts.class),
+                    new Item("accounts", ListAccounts.class),
+                    new Item("domains", ListDomains.class),
+                    new Item("tasks", ListTasks.class),
+                    new Item("cluster", ShowCluster.class),
+                    new Item("administrators", ListAdministrators.class));
 
     private Menu() {}
 

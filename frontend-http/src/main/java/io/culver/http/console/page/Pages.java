@@ -8,7 +8,27 @@ import java.util.stream.Stream;
 /** All routes of the console. */
 public final class Pages {
     public static final List<Route> ALL =
-            Stream.of(LoginPage.ROUTES, PreferencesPage.ROUTES, AdministratorsPage.ROUTES)
+            Stream.of(
+                            LoginPage.ROUTES,
+                            PreferencesPage.ROUTES,
+                            AccountPage.ROUTES,
+                            MissingPage.ROUTES,
+                            PastPage.ROUTES,
+                            StoryPage.ROUTES,
+                            HistoryPage.ROUTES,
+                            DevicesPage.ROUTES,
+                            UndoPage.ROUTES,
+                            AppPasswordsPage.ROUTES,
+                            SecurityPage.ROUTES,
+                            AbsencePage.ROUTES,
+                            FiltersPage.ROUTES,
+                            SharingPage.ROUTES,
+                            PeoplePage.ROUTES,
+                            AccountsPage.ROUTES,
+                            DomainsPage.ROUTES,
+                            TasksPage.ROUTES,
+                            ClusterPage.ROUTES,
+                            AdministratorsPage.ROUTES)
                     .flatMap(List::stream)
                     .toList();
 

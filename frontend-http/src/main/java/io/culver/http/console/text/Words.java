@@ -3,14 +3,17 @@ package io.culver.http.console.text;
 import gg.jte.Content;
 import gg.jte.html.escape.Escape;
 import gg.jte.output.StringOutput;
+import io.culver.model.MailboxName;
 import java.text.MessageFormat;
 import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -42,7 +45,7 @@ public record Words(Language language, ZoneId zone, Instant now) {
         return prefix + "." + constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** A text with values: numbers, times, and anything else as a {@link #name}. */
+    /** A text with values: numbers, times, other texts, and anything else as a {@link #name}. */
     public Content say(String key, Object... values) {
         boolean isOne =
                 values.length > 0
@@ -62,7 +65,9 @@ public record Words(Language language, ZoneId zone, Instant now) {
 
     /** The same for places that cannot have markup, such as the options of a list. */
     public String plain(Object value) {
-        return Visible.of(value.toString());
+        return value instanceof MailboxName mailbox && mailbox.isInbox()
+                ? text("inbox")
+                : Visible.of(value.toString());
     }
 
     private String markup(Object value) {
@@ -71,8 +76,16 @@ public record Words(Language language, ZoneId zone, Instant now) {
             case Instant at -> "<time datetime=\"" + at + "\">" + escaped(time(at)) + "</time>";
             case Collection<?> many ->
                     many.stream().map(this::markup).collect(Collectors.joining(", "));
+            case MailboxName _ -> "<bdi class=\"fw-semibold\">" + escaped(plain(value)) + "</bdi>";
+            case Content said -> written(said);
             default -> "<bdi>" + escaped(plain(value)) + "</bdi>";
         };
+    }
+
+    private static String written(Content said) {
+        var out = new StringOutput(256);
+        said.writeTo(out);
+        return out.toString();
     }
 
     private static String escaped(String text) {
@@ -107,6 +120,11 @@ public record Words(Language language, ZoneId zone, Instant now) {
                                 ? "time.yesterday"
                                 : "time.other";
         return DateTimeFormatter.ofPattern(text(pattern), locale()).format(local);
+    }
+
+    /** For an input {@code datetime-local}. */
+    public String input(Instant at) {
+        return LocalDateTime.ofInstant(at, zone).truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     /** In the largest unit of which it has two. */

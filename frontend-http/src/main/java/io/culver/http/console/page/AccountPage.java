@@ -1,0 +1,71 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.operations.account.ChangeQuota;
+import io.culver.operations.account.DisableAccount;
+import io.culver.operations.account.EnableAccount;
+import io.culver.operations.account.QuotaAmount;
+import io.culver.operations.account.ShowAccount;
+import io.culver.operations.login.ListLogins;
+import io.culver.operations.login.ShowSecondFactor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** An account at one glance: what support sees first. */
+final class AccountPage {
+    private static final int LATEST_CHANGES = 5;
+
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/account", AccountPage::show),
+                    Route.post("/account/quota", AccountPage::setQuota, AccountPage::show),
+                    Route.post("/account/disable", AccountPage::disable, AccountPage::show),
+                    Route.post("/account/enable", AccountPage::enable, AccountPage::show));
+
+    private AccountPage() {}
+
+    private static Response show(Visit visit) {
+        LoginName name = visit.account();
+        ShowAccount.Shown account = visit.run(new ShowAccount(name));
+        boolean isReadable = account.storage().isPresent();
+        return visit.show(
+                "account",
+                Map.of(
+                        "account", account,
+                        "factor", visit.run(new ShowSecondFactor(name)),
+                        "logins", visit.run(new ListLogins(name)),
+                        "sessions", DevicesPage.sessions(visit),
+                        "changes",
+                                isReadable
+                                        ? HistoryPage.changes(
+                                                        visit, Optional.empty(), LATEST_CHANGES)
+                                                .entries()
+                                        : List.of()));
+    }
+
+    private static Response setQuota(Visit visit) {
+        QuotaAmount storage = visit.form().requiredTyped("storage", Amounts::parse);
+        var _ =
+                visit.run(
+                        new ChangeQuota(
+                                visit.account(),
+                                Optional.of(storage),
+                                Optional.empty(),
+                                Optional.empty()));
+        return visit.done("/account", "saved");
+    }
+
+    private static Response disable(Visit visit) {
+        var _ = visit.run(new DisableAccount(visit.account()));
+        return visit.done("/account", "disabled");
+    }
+
+    private static Response enable(Visit visit) {
+        var _ = visit.run(new EnableAccount(visit.account()));
+        return visit.done("/account", "enabled");
+    }
+}

@@ -1,0 +1,87 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.operations.account.ShowAccount;
+import io.culver.operations.api.AccountOrSession;
+import io.culver.operations.login.Device;
+import io.culver.operations.login.EndSessions;
+import io.culver.operations.login.ListLogins;
+import io.culver.operations.login.ListSessions;
+import io.culver.operations.past.ChangeAuthor;
+import io.culver.operations.past.ListActivity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The programs that use an account, their connections, and their logins. */
+public final class DevicesPage {
+    /** A program as the logins know it, as the changes do, or as both. */
+    public record Entry(Optional<Device> logins, Optional<ListActivity.Device> changes) {}
+
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/devices", DevicesPage::show),
+                    Route.post("/devices/end", DevicesPage::end, DevicesPage::show));
+
+    private DevicesPage() {}
+
+    private static Response show(Visit visit) {
+        LoginName account = visit.account();
+        ListLogins.History logins = visit.run(new ListLogins(account));
+        boolean isReadable = visit.run(new ShowAccount(account)).storage().isPresent();
+        List<ListActivity.Device> activity =
+                isReadable
+                        ? visit.run(new ListActivity(account, Optional.empty())).devices()
+                        : List.of();
+        return visit.show(
+                "devices",
+                Map.of(
+                        "devices",
+                        join(logins.devices(), activity),
+                        "logins",
+                        logins,
+                        "sessions",
+                        sessions(visit)));
+    }
+
+    /** Those with the latest changes first. */
+    private static List<Entry> join(List<Device> logins, List<ListActivity.Device> activity) {
+        List<Device> rest = new ArrayList<>(logins);
+        List<Entry> entries = new ArrayList<>();
+        for (ListActivity.Device changes : activity) {
+            ChangeAuthor by = changes.by();
+            if (by.kind() == ChangeAuthor.Kind.LOGIN) {
+                Optional<Device> same = rest.stream().filter(it -> isSame(it, by)).findFirst();
+                same.ifPresent(rest::remove);
+                entries.add(new Entry(same, Optional.of(changes)));
+            }
+        }
+        rest.forEach(it -> entries.add(new Entry(Optional.of(it), Optional.empty())));
+        return entries;
+    }
+
+    private static boolean isSame(Device device, ChangeAuthor by) {
+        return !by.guest()
+                && by.credential().equals(Optional.of(device.credential()))
+                && by.program().orElse("").equals(device.program());
+    }
+
+    static ListSessions.Listed sessions(Visit visit) {
+        return visit.run(
+                new ListSessions(Optional.of(visit.account()), Optional.empty(), Optional.empty()));
+    }
+
+    private static Response end(Visit visit) {
+        var end =
+                new EndSessions(
+                        new AccountOrSession(visit.account().value()),
+                        visit.form().text("session"));
+        return visit.done(
+                "/devices",
+                visit.run(end).silentFrontEnds() > 0 ? "some-sessions-ended" : "sessions-ended");
+    }
+}

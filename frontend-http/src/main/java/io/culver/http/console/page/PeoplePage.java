@@ -1,0 +1,37 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.operations.listing.FindAccounts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds an account by any of its names. */
+final class PeoplePage {
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/people", PeoplePage::search)
+                            .orElse(visit -> visit.show("people", Map.of())));
+
+    private PeoplePage() {}
+
+    private static Response search(Visit visit) {
+        Optional<String> text = visit.form().text("q");
+        if (text.isEmpty()) {
+            return visit.show("people", Map.of());
+        }
+        Listing<FindAccounts.Match> found =
+                Listing.of(
+                        visit,
+                        (after, limit) -> {
+                            var page =
+                                    visit.run(
+                                            new FindAccounts(
+                                                    text.get(), Optional.empty(), after, limit));
+                            return new Listing<>(page.accounts(), page.next());
+                        });
+        return visit.show("people", Map.of("found", found));
+    }
+}

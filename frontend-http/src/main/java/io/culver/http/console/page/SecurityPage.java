@@ -1,0 +1,115 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Failure;
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.operations.account.SetPassword;
+import io.culver.operations.account.ShowAccount;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.login.BeginSecondFactor;
+import io.culver.operations.login.ConfirmSecondFactor;
+import io.culver.operations.login.RemoveSecondFactor;
+import io.culver.operations.login.Seed;
+import io.culver.operations.login.ShowSecondFactor;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The password and the second factor. */
+final class SecurityPage {
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/security", SecurityPage::show),
+                    Route.post("/security/password", SecurityPage::setPassword, SecurityPage::show),
+                    Route.post("/security/begin", SecurityPage::begin, SecurityPage::show),
+                    Route.post(
+                            "/security/confirm",
+                            SecurityPage::confirm,
+                            SecurityPage::showSeedAgain),
+                    Route.post("/security/remove", SecurityPage::remove, SecurityPage::show));
+
+    private SecurityPage() {}
+
+    private static Response show(Visit visit) {
+        LoginName account = visit.account();
+        return visit.show(
+                "security",
+                Map.of(
+                        "hasPassword",
+                        visit.run(new ShowAccount(account)).hasPassword(),
+                        "factor",
+                        visit.run(new ShowSecondFactor(account))));
+    }
+
+    private static Response setPassword(Visit visit) {
+        Form form = visit.form();
+        Secret password = form.required("new", Secret.class);
+        if (!form.entered("new").equals(form.entered("repeated"))) {
+            throw Failure.in("repeated", "security.not-repeated").refusal();
+        }
+        var _ =
+                visit.run(
+                        visit.isOwn()
+                                ? SetPassword.own(
+                                        visit.account(),
+                                        password,
+                                        form.required("present", Secret.class),
+                                        code(form, "code").map(Secret::of))
+                                : SetPassword.of(visit.account(), password));
+        return changed(visit, "password-changed");
+    }
+
+    private static Response begin(Visit visit) {
+        BeginSecondFactor.Begun begun = visit.run(new BeginSecondFactor(visit.account()));
+        return showSeed(visit, begun.seed(), TextForms.format(begun.uri()));
+    }
+
+    private static Response showSeedAgain(Visit visit) {
+        return showSeed(
+                visit, visit.form().required("seed", Seed.class), visit.form().entered("uri"));
+    }
+
+    private static Response showSeed(Visit visit, Seed seed, String uri) {
+        return visit.show(
+                "second-factor",
+                Map.of("seed", seed.value(), "uri", uri, "picture", QrPicture.of(uri)));
+    }
+
+    private static Response confirm(Visit visit) {
+        Form form = visit.form();
+        var _ =
+                visit.run(
+                        new ConfirmSecondFactor(
+                                visit.account(),
+                                form.required("seed", Seed.class),
+                                code(form, "code").orElseThrow(() -> Form.missing("code")),
+                                form.secret("password")));
+        return changed(visit, "factor-on");
+    }
+
+    private static Response remove(Visit visit) {
+        Form form = visit.form();
+        Optional<Secret> proof =
+                Optional.of(form.entered("password") + code(form, "last-code").orElse(""))
+                        .filter(it -> !it.isEmpty())
+                        .map(Secret::of);
+        var _ = visit.run(new RemoveSecondFactor(visit.account(), proof));
+        return changed(visit, "factor-off");
+    }
+
+    /** Apps show the digits in two groups. */
+    private static Optional<String> code(Form form, String field) {
+        return form.text(field).map(it -> it.replace(" ", ""));
+    }
+
+    /** A change of one's own credentials can end this login, too. */
+    private static Response changed(Visit visit, String notice) {
+        return visit.isLoggedIn()
+                ? visit.done("/security", notice)
+                : LoginPage.loggedOut(visit, notice);
+    }
+}

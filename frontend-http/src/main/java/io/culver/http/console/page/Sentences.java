@@ -1,0 +1,101 @@
+package io.culver.http.console.page;
+
+import gg.jte.Content;
+import io.culver.http.console.text.Words;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.operations.api.PrivateText;
+import io.culver.operations.past.ChangeAuthor;
+import io.culver.operations.past.HistoryChange;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** What several pages say about mail and who has changed it. */
+public record Sentences(Words words) {
+    public Content author(ChangeAuthor by) {
+        Object name = by.name().<Object>map(it -> it).orElse(words.say("by.somebody"));
+        if (by.kind() != ChangeAuthor.Kind.LOGIN) {
+            return words.say(Words.key("by", by.kind()), name);
+        }
+        Content program = program(by.program().orElse(""));
+        Content device =
+                by.address().map(it -> words.say("by.address", program, it)).orElse(program);
+        return by.guest() ? words.say("by.guest", device, name) : words.say("by.login", device);
+    }
+
+    /** A program by the name that it has given, which may be empty. */
+    public Content program(String name) {
+        return name.isEmpty() ? words.say("by.unnamed-program") : words.name(name);
+    }
+
+    public Content credential(String credential, Optional<String> appPassword) {
+        String key = "credential." + credential;
+        return appPassword
+                .map(it -> words.say("credential.app-password", it))
+                .orElse(
+                        words.say(
+                                words.language().has(key)
+                                        ? key
+                                        : credential.startsWith("by-")
+                                                ? "credential.acting"
+                                                : "credential.revoked"));
+    }
+
+    public Content place(String address, Optional<String> country) {
+        return country.map(it -> words.say("place", words.country(it), address))
+                .orElse(words.name(address));
+    }
+
+    public Content change(HistoryChange change) {
+        Object mailbox =
+                change.mailbox().<Object>map(it -> it).orElse(words.say("history.account"));
+        if (change.flags().isPresent()) {
+            HistoryChange.FlagEdit edit = change.flags().get();
+            return words.say(
+                    Words.key("history.flags", edit.mode()),
+                    change.messages(),
+                    mailbox,
+                    flags(edit.names()));
+        }
+        if (change.sharing().isPresent()) {
+            HistoryChange.Sharing entry = change.sharing().get();
+            String key =
+                    entry.rights().isEmpty() || entry.negative()
+                            ? "history.unshared"
+                            : "history.shared";
+            return words.say(key, mailbox, grantee(entry.user(), entry.group()));
+        }
+        if (change.consentUntil().isPresent()) {
+            return words.say("history.consent-given", change.consentUntil().get());
+        }
+        Object target = change.target().<Object>map(it -> it).orElse(mailbox);
+        return words.say(Words.key("history", change.kind()), change.messages(), mailbox, target);
+    }
+
+    /** Flags of the system in the reader's words, and keywords as they are. */
+    public Content flags(List<String> flags) {
+        return flags.isEmpty()
+                ? words.say("flag.none")
+                : words.name(flags.stream().map(this::flag).toList());
+    }
+
+    private Content flag(String flag) {
+        String key = "flag." + flag.substring(1).toLowerCase(Locale.ROOT);
+        return flag.startsWith("\\") && words.language().has(key)
+                ? words.say(key)
+                : words.name(flag);
+    }
+
+    public Content grantee(Optional<LoginName> user, Optional<GroupName> group) {
+        return user.map(words::name)
+                .or(() -> group.map(it -> words.say("sharing.group", it)))
+                .orElse(words.say("sharing.anyone"));
+    }
+
+    public Content subject(Optional<PrivateText> subject, boolean isShown) {
+        return subject.filter(it -> !it.value().isEmpty())
+                .map(words::name)
+                .orElse(words.say(isShown ? "messages.no-subject" : "messages.hidden"));
+    }
+}

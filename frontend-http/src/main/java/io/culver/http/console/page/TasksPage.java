@@ -1,0 +1,131 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Failure;
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.console.text.Words;
+import io.culver.http.web.Response;
+import io.culver.model.MailException;
+import io.culver.operations.account.AddAccounts;
+import io.culver.operations.account.FileOutcome;
+import io.culver.operations.api.Operation;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.past.Recovery;
+import io.culver.operations.task.AwaitTask;
+import io.culver.operations.task.CancelTask;
+import io.culver.operations.task.ListTasks;
+import io.culver.operations.task.ShowTask;
+import io.culver.operations.task.Task;
+import io.culver.operations.task.TaskState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Long work. Its page has the task's number in its address, so it can be loaded again. */
+public final class TasksPage {
+    /** What the page reads of a task's arguments. */
+    public record Arguments(boolean preview) {}
+
+    /** Work that ends within this time shows no progress, only its result. */
+    private static final int QUICK_SECONDS = 1;
+
+    private static final Set<String> RECOVERIES =
+            Set.of("account bring-back", "account restore", "account undo", "message undelete");
+    private static final String ADD_ACCOUNTS = "account add";
+
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/tasks", TasksPage::list),
+                    Route.get("/tasks/show", TasksPage::show),
+                    Route.get("/tasks/report", TasksPage::report),
+                    Route.post("/tasks/cancel", TasksPage::cancel, TasksPage::show));
+
+    private TasksPage() {}
+
+    /** Starts work on the page's account, and leads to its progress. */
+    static Response start(Visit visit, Operation<?> operation) {
+        return Response.seeOther(visit.link("/tasks/show", "task", run(visit, operation)));
+    }
+
+    static long run(Visit visit, Operation<?> operation) {
+        long task = visit.client().start(operation);
+        try {
+            var _ = visit.run(new AwaitTask(task, Optional.of(QUICK_SECONDS)));
+        } catch (MailException _) {
+            // The task has started, so only its own page can say how it ends.
+        }
+        return task;
+    }
+
+    /** The key of the text that names the work. */
+    public static String title(Words words, Task task) {
+        String key = "task." + task.operation().replace(' ', '-');
+        return words.language().has(key) ? key : "task.other";
+    }
+
+    private static Response list(Visit visit) {
+        Listing<Task> tasks =
+                Listing.of(
+                        visit,
+                        (after, limit) -> {
+                            var page = visit.run(new ListTasks(Optional.empty(), after, limit));
+                            return new Listing<>(page.tasks(), page.next());
+                        });
+        return visit.show("tasks", Map.of("tasks", tasks));
+    }
+
+    private static Response show(Visit visit) {
+        Task task = visit.run(new ShowTask(number(visit)));
+        Map<String, Object> values = new HashMap<>();
+        values.put("task", task);
+        values.put(
+                "isPreview",
+                task.arguments()
+                        .map(it -> RecordJson.readResult(Arguments.class, it.text()).preview())
+                        .orElse(false));
+        if (RECOVERIES.contains(task.operation())) {
+            task.resultAs(Recovery.class).ifPresent(it -> values.put("recovery", it));
+        }
+        added(task).ifPresent(it -> values.put("added", it));
+        if (task.state() == TaskState.FAILED) {
+            values.put(
+                    "failure",
+                    task.error()
+                            .map(it -> visit.explain(it, task.reason().orElse("")))
+                            .orElse(Failure.of(500, "error.fault")));
+        }
+        return visit.show("task", values);
+    }
+
+    private static Optional<AddAccounts.Added> added(Task task) {
+        return task.operation().equals(ADD_ACCOUNTS)
+                ? task.resultAs(AddAccounts.Added.class)
+                : Optional.empty();
+    }
+
+    /** All wrong lines of a file of accounts. */
+    private static Response report(Visit visit) {
+        StoredFile file =
+                added(visit.run(new ShowTask(number(visit))))
+                        .flatMap(AddAccounts.Added::file)
+                        .flatMap(FileOutcome::report)
+                        .orElseThrow(() -> Failure.of(404, "error.no-page").refusal());
+        OperationsClient.Download download = visit.client().download(file.value());
+        return Response.streamed(
+                "text/plain; charset=utf-8", download::writeTo, download.pieces()::close);
+    }
+
+    private static Response cancel(Visit visit) {
+        long task = visit.run(new CancelTask(number(visit))).task();
+        return Response.seeOther(visit.link("/tasks/show", "task", task));
+    }
+
+    private static long number(Visit visit) {
+        return visit.form().number("task").orElseThrow(() -> Form.missing("task"));
+    }
+}

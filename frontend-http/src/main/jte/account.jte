@@ -1,0 +1,70 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Amounts
+@import io.culver.http.console.text.Words
+@import io.culver.operations.account.AccountQuota
+@import io.culver.operations.account.ChangeQuota
+@import io.culver.operations.account.ShowAccount
+@import io.culver.operations.login.ListLogins
+@import io.culver.operations.login.ListSessions
+@import io.culver.operations.login.ShowSecondFactor
+@import io.culver.operations.past.HistoryChange
+@import java.util.List
+@import java.util.Map
+@param Visit v
+@param Words t
+@param ShowAccount.Shown account
+@param ShowSecondFactor.Shown factor
+@param ListLogins.History logins
+@param ListSessions.Listed sessions
+@param List<HistoryChange> changes
+
+@template.part.page(v, title = "account.title", content = @`
+    @if(account.mail() != ShowAccount.MailState.OPEN)
+        <div class="alert alert-warning">${t.text("account.mail", account.mail())}</div>
+    @endif
+    @template.part.alarms(v, logins.alarms())
+    <div class="card card-body">
+        <dl class="facts">
+            <div><dt>${t.text("account.state")}</dt><dd>${t.text(account.disabled() ? "account.disabled" : "account.enabled")}</dd></div>
+            <div><dt>${t.text("account.last-login")}</dt><dd>${account.lastLogin().map(t::name).orElse(t.say("account.never"))}</dd></div>
+            <div><dt>${t.text("security.factor")}</dt><dd>${t.text(factor.required() ? "page.on" : "page.off")}</dd></div>
+            <div><dt>${t.text("account.retention")}</dt><dd>${t.span(account.retention())}</dd></div>
+            @for(var it : List.of(Map.entry("usage.storage", account.storage()), Map.entry("usage.messages", account.messages()),
+                    Map.entry("usage.mailboxes", account.mailboxes())))
+                @if(it.getValue().isPresent())
+                    !{var use = it.getValue().get();}
+                    <div>
+                        <dt>${t.text(it.getKey())}</dt>
+                        <dd>@template.part.usage(v, use.used(), use.limit(), it.getKey().endsWith("storage"), it.getKey())</dd>
+                    </div>
+                @endif
+            @endfor
+            @if(!account.aliases().isEmpty())
+                <div><dt>${t.text("account.aliases")}</dt><dd>${t.name(account.aliases())}</dd></div>
+            @endif
+        </dl>
+    </div>
+    @template.part.sessions(v, sessions)
+    @template.part.card(v, "account.changes", content = @`
+        @template.part.changes(v, changes)
+        <div class="card-footer"><a href="${v.link("/history")}">${t.text("account.all-changes")}</a></div>
+    `)
+    @if(v.administers(ChangeQuota.class))
+        @template.part.card(v, "page.administration", content = @`
+            <form class="card-body narrow" method="post" action="${v.action("/account/quota")}">
+                @template.part.input(v, name = "storage", label = "account.quota", required = true,
+                    value = account.storage().flatMap(AccountQuota.Use::limit).map(Amounts::size).orElse("unlimited"))
+                <button class="btn btn-primary">${t.text("page.save")}</button>
+            </form>
+            @if(!v.isOwn())
+                <div class="card-footer">
+                    @if(account.disabled())
+                        @template.part.button(v, action = v.action("/account/enable"), label = "account.enable", kind = "outline-primary")
+                    @else
+                        @template.part.button(v, v.action("/account/disable"), "account.disable")
+                    @endif
+                </div>
+            @endif
+        `)
+    @endif
+`)

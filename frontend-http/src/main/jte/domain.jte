@@ -1,0 +1,70 @@
+@import io.culver.http.console.frame.Link
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Amounts
+@import io.culver.http.console.text.Words
+@import io.culver.operations.domain.ChangeDomain
+@import io.culver.operations.domain.RemoveDomain
+@import io.culver.operations.domain.ShowDomain
+@param Visit v
+@param Words t
+@param ShowDomain.Shown shown
+
+!{var domain = shown.domain();}
+@template.part.page(v, title = "domains.name", lead = t.name(domain.domain()), content = @`
+    <div class="card">
+        <dl class="facts card-body">
+            @if(domain.displayName().isPresent())
+                <div><dt>${t.text("domains.display-name")}</dt><dd>${t.name(domain.displayName().get())}</dd></div>
+            @endif
+            <div>
+                <dt>${t.text("accounts.title")}</dt>
+                <dd>@template.part.usage(v, domain.accounts(), domain.maxAccounts(), false, "accounts.title")</dd>
+            </div>
+            @if(domain.allottedStorage().isPresent())
+                <div>
+                    <dt>${t.text("domain.allotted")}</dt>
+                    <dd>@template.part.usage(v, domain.allottedStorage().get(), domain.maxStorage(), true, "domain.allotted")</dd>
+                </div>
+            @endif
+            @if(!shown.administrators().isEmpty())
+                <div><dt>${t.text("administrators.title")}</dt><dd>${t.name(shown.administrators())}</dd></div>
+            @endif
+        </dl>
+        @if(domain.counting())
+            @template.part.empty(v, "domain.counting")
+        @endif
+        <div class="card-footer"><a href="${Link.to("/accounts", "domain", domain.domain())}">${t.text("domain.accounts")}</a></div>
+    </div>
+    @if(v.administers(ChangeDomain.class))
+        @template.part.card(v, "domain.settings", content = @`
+            <form class="card-body" method="post" action="${Link.to("/domains/change", "domain", domain.domain())}">
+                <div class="narrow">
+                    @template.part.input(v, name = "displayName", label = "domains.display-name", value = domain.displayName().orElse(""))
+                </div>
+                <p class="details mb-2">${t.text("domain.standard")}</p>
+                <div class="row">
+                    <div class="col-md">@template.part.standard(v, "storage", domain.storage())</div>
+                    <div class="col-md">@template.part.standard(v, "messages", domain.messages())</div>
+                    <div class="col-md">@template.part.standard(v, "mailboxes", domain.mailboxes())</div>
+                </div>
+                @if(v.caller().get().domains().isEmpty())
+                    <p class="details mb-2">${t.text("domain.limits")}</p>
+                    <div class="row">
+                        <div class="col-md-4">
+                            @template.part.input(v, name = "maxAccounts", label = "domain.max-accounts",
+                                value = domain.maxAccounts().map(String::valueOf).orElse(""))
+                        </div>
+                        <div class="col-md-4">
+                            @template.part.input(v, name = "maxStorage", label = "domain.max-storage",
+                                value = domain.maxStorage().map(Amounts::size).orElse(""))
+                        </div>
+                    </div>
+                @endif
+                <button class="btn btn-primary">${t.text("page.save")}</button>
+            </form>
+            @if(v.administers(RemoveDomain.class))
+                <div class="card-footer">@template.part.button(v, Link.to("/domains/remove", "domain", domain.domain()), "domain.remove")</div>
+            @endif
+        `)
+    @endif
+`)

@@ -1,0 +1,53 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Sentences
+@import io.culver.http.console.page.UndoPage
+@import io.culver.operations.login.Device
+@import io.culver.operations.login.RevokeAppPassword
+@import io.culver.operations.past.ListActivity
+@import io.culver.operations.past.Undo
+@import java.util.Optional
+@param Visit v
+@param Device logins
+@param ListActivity.Device changes
+
+!{var t = v.words();}
+!{var sentences = new Sentences(v.words());}
+<%-- One of the two may be null. --%>
+!{var program = logins != null ? logins.program() : changes.by().program().orElse("");}
+<li class="list-group-item entry">
+    <div>
+        <span class="fw-semibold">${sentences.program(program)}</span>
+        <div class="details">
+            @if(logins != null)
+                <span>${sentences.credential(logins.credential(), logins.appPassword())}</span>
+                <span>${sentences.place(logins.address(), logins.country())}</span>
+                <span>${t.say("devices.last-login", logins.last())}</span>
+            @elseif(changes.by().guest())
+                <span>${sentences.author(changes.by())}</span>
+            @else
+                <span>${t.name(changes.by().address().orElse(""))}</span>
+            @endif
+        </div>
+        @if(changes != null)
+            <div class="details">
+                <span>${t.say("devices.last-change", changes.lastChange())}</span>
+                @if(changes.expunged() > 0)<span>${t.say("devices.expunged", changes.expunged())}</span>@endif
+                @if(changes.moved() > 0)<span>${t.say("devices.moved", changes.moved())}</span>@endif
+                @if(changes.flagged() > 0)<span>${t.say("devices.flagged", changes.flagged())}</span>@endif
+                @if(changes.appended() + changes.copied() > 0)
+                    <span>${t.say("devices.added", changes.appended() + changes.copied())}</span>
+                @endif
+                @if(changes.mailboxes() > 0)<span>${t.say("devices.mailboxes", changes.mailboxes())}</span>@endif
+            </div>
+        @endif
+    </div>
+    <div class="buttons">
+        !{var undo = Optional.ofNullable(changes).flatMap(it -> UndoPage.link(v, it));}
+        @if(undo.isPresent() && v.may(Undo.class))
+            <a class="btn btn-sm btn-outline-primary" href="${undo.get()}">${t.text("undo.submit")} …@template.part.about(v, program)</a>
+        @endif
+        @if(logins != null && logins.appPassword().isPresent() && v.may(RevokeAppPassword.class))
+            @template.part.button(v, v.action("/app-passwords/revoke", "revoked", logins.appPassword()), "devices.remove", program)
+        @endif
+    </div>
+</li>

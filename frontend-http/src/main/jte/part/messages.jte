@@ -1,0 +1,31 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Sentences
+@import io.culver.operations.past.BringBack
+@import io.culver.operations.past.ListedMessage
+@import java.util.List
+@param Visit v
+@param List<ListedMessage> messages
+@param boolean isShown
+
+!{var t = v.words();}
+!{var sentences = new Sentences(v.words());}
+<ul class="list-group list-group-flush">
+    @for(var it : messages)
+        <li class="list-group-item entry">
+            <div>
+                <a href="${v.link("/story", "message", it.emailId())}">${sentences.subject(it.subject(), isShown)}</a>
+                <div class="details">
+                    @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
+                    <span>${t.name(it.received())}</span><span>${t.size(it.size())}</span>
+                </div>
+            </div>
+            @if(v.form().has("loss") && v.may(BringBack.class) && v.request().path().endsWith("/messages"))
+                <a class="btn btn-sm btn-outline-primary"
+                   href="${v.link("/missing/look", "loss", v.form().entered("loss"), "message", it.emailId())}">${t.text("messages.only-this")}</a>
+            @endif
+        </li>
+    @endfor
+</ul>
+@if(!isShown)
+    <div class="card-footer details">${t.text("messages.need-consent")}</div>
+@endif

@@ -1,0 +1,43 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.text.Words
+@import io.culver.model.QuotaResource
+@import io.culver.operations.past.Recovery
+@param Visit v
+@param Recovery plan
+@param boolean isShown
+@param boolean isAllowed
+@param String action
+@param String label
+@param String back
+@param String all = null
+
+!{var t = v.words();}
+<%-- A preview, with the button that carries it out. all: the link to all of its messages. --%>
+@for(var it : plan.shortages())
+    !{var isSize = it.resource() == QuotaResource.STORAGE;}
+    <div class="alert alert-warning" role="alert">
+        ${t.say(Words.key("recovery.shortage", it.resource()),
+            isSize ? t.size(it.needed()) : t.number(it.needed()), isSize ? t.size(it.free()) : t.number(it.free()))}
+    </div>
+@endfor
+<section class="card">
+    <div class="card-header">
+        <h2>${plan.mailboxes().isEmpty() ? t.say("recovery.nothing")
+            : plan.messages() == 0 ? t.say("recovery.plan.changes") : t.say("recovery.plan", plan.messages())}</h2>
+    </div>
+    @template.part.recovery(v, plan)
+    <div class="card-body buttons">
+        @if(isAllowed && !plan.mailboxes().isEmpty() && plan.shortages().isEmpty())
+            <form method="post" action="${action}"><button class="btn btn-primary">${t.text(label)}</button></form>
+        @endif
+        <a class="btn btn-outline-primary" href="${back}">${t.text("page.back")}</a>
+    </div>
+</section>
+@if(!plan.examples().isEmpty())
+    @template.part.card(v, title = plan.examples().size() < plan.messages() ? "recovery.some" : "recovery.all", content = @`
+        @template.part.messages(v, plan.examples(), isShown)
+        @if(all != null && plan.messages() > 1)
+            <div class="card-footer"><a href="${all}">${t.text("recovery.show-all")}</a></div>
+        @endif
+    `)
+@endif

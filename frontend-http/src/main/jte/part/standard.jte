@@ -1,0 +1,9 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Amounts
+@import io.culver.operations.domain.Domain
+@param Visit v
+@param String name
+@param Domain.Standard standard
+
+@template.part.input(v, name = name, label = "domain." + name, value = standard.fromServer() ? ""
+    : standard.limit().map(it -> name.equals("storage") ? Amounts.size(it) : it.toString()).orElse("unlimited"))

@@ -1,0 +1,59 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.text.Words
+@import io.culver.operations.account.SetPassword
+@import io.culver.operations.login.RemoveSecondFactor
+@import io.culver.operations.login.ShowSecondFactor
+@param Visit v
+@param Words t
+@param boolean hasPassword
+@param ShowSecondFactor.Shown factor
+
+@template.part.page(v, title = "security.title", content = @`
+    @template.part.card(v, "security.factor", content = @`
+        <div class="card-body">
+            <p>${t.text(factor.codes() ? "security.factor.codes" : factor.required() ? "security.factor.required" : "security.factor.off")}</p>
+            @if(factor.required() && v.may(RemoveSecondFactor.class))
+                <details open="${!v.isOwn() || v.request().path().equals("/security/remove")}">
+                    <summary class="mb-2">${t.text(v.isOwn() ? "security.turn-off" : "security.reset")}</summary>
+                    <form class="narrow" method="post" action="${v.action("/security/remove")}">
+                        @if(v.isOwn())
+                            @template.part.input(v, name = "password", label = "login.password", type = "password", required = true,
+                                autocomplete = "current-password")
+                            @template.part.input(v, name = "last-code", label = "security.code", required = factor.codes(),
+                                autocomplete = "one-time-code", inputmode = "numeric")
+                        @else
+                            <p>${t.text("security.reset.warning")}</p>
+                        @endif
+                        <button class="btn btn-outline-danger">${t.text("security.remove")}</button>
+                    </form>
+                </details>
+            @elseif(v.isOwn())
+                <form method="post" action="${v.action("/security/begin")}">
+                    <button class="btn btn-primary">${t.text("security.begin")}</button>
+                </form>
+            @endif
+        </div>
+    `)
+    @if(v.may(SetPassword.class))
+        @template.part.card(v, "login.password", content = @`
+            @if(hasPassword || !v.isOwn())
+                <form class="card-body narrow" method="post" action="${v.action("/security/password")}">
+                    @if(v.isOwn())
+                        @template.part.input(v, name = "present", label = "security.present", type = "password", required = true,
+                            autocomplete = "current-password")
+                    @endif
+                    @if(v.isOwn() && factor.codes())
+                        @template.part.input(v, name = "code", label = "security.code", required = true, autocomplete = "one-time-code",
+                            inputmode = "numeric")
+                    @endif
+                    @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
+                    @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,
+                        autocomplete = "new-password")
+                    <button class="btn btn-primary">${t.text("security.change")}</button>
+                </form>
+            @else
+                @template.part.empty(v, "security.elsewhere")
+            @endif
+        `)
+    @endif
+`)

@@ -1,0 +1,66 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Sentences
+@import io.culver.http.console.text.Words
+@import io.culver.operations.past.FindMessages
+@import io.culver.operations.past.ShowStory
+@import java.util.List
+@param Visit v
+@param Words t
+@param boolean isShown
+@param FindMessages.Found found = null
+@param List<ShowStory.Story> stories = List.of()
+
+!{var sentences = new Sentences(t);}
+@template.part.page(v, title = "story.title", lead = t.say("story.lead"), content = @`
+    @for(var story : stories)
+        <section class="card">
+            <div class="card-header">
+                <h2>${sentences.subject(story.subject(), isShown)}</h2>
+                @if(story.from().isPresent())<div class="details">${t.name(story.from().get())}</div>@endif
+            </div>
+            <div class="card-body">
+                <ol class="timeline">
+                    @if(story.omitted() > 0)<li>${t.say("story.omitted", story.omitted())}</li>@endif
+                    @for(var it : story.events())
+                        <li>
+                            ${t.say(Words.key("story", it.kind()), it.mailbox(), it.target().orElse(it.mailbox()))}
+                            <div class="details">
+                                @if(!it.flagsAdded().isEmpty())<span>${t.say("story.flags-added", sentences.flags(it.flagsAdded()))}</span>@endif
+                                @if(!it.flagsRemoved().isEmpty())<span>${t.say("story.flags-removed", sentences.flags(it.flagsRemoved()))}</span>@endif
+                                <span>${t.name(it.time())}</span><span>${sentences.author(it.by())}</span>
+                            </div>
+                        </li>
+                    @endfor
+                </ol>
+            </div>
+            <div class="card-footer">
+                @if(story.mailboxes().isEmpty())
+                    ${t.text("story.nowhere")} <a href="${v.link("/missing")}">${t.text("missing.title")}</a>
+                @else
+                    ${t.say("story.now", story.mailboxes())}
+                @endif
+            </div>
+        </section>
+    @endfor
+    @template.part.search(v, "/story", isShown ? "story.search" : "story.search-id")
+    @if(found != null)
+        <div class="card">
+            <ul class="list-group list-group-flush">
+                @for(var it : found.messages())
+                    <li class="list-group-item">
+                        <a href="${v.link("/story", "message", it.emailId())}">${sentences.subject(it.subject(), isShown)}</a>
+                        <div class="details">
+                            @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
+                            @if(it.sent().isPresent())<span>${t.name(it.sent().get())}</span>@endif
+                        </div>
+                    </li>
+                @endfor
+            </ul>
+            @if(!found.complete())
+                @template.part.empty(v, "story.incomplete")
+            @elseif(found.messages().isEmpty())
+                @template.part.empty(v, "story.none")
+            @endif
+        </div>
+    @endif
+`)

@@ -1,0 +1,59 @@
+@import io.culver.http.console.frame.Failure
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.TasksPage
+@import io.culver.http.console.text.Words
+@import io.culver.operations.account.AddAccounts
+@import io.culver.operations.past.ListMissing
+@import io.culver.operations.past.Recovery
+@import io.culver.operations.task.Task
+@import io.culver.operations.task.TaskState
+@param Visit v
+@param Words t
+@param Task task
+@param boolean isPreview
+@param Recovery recovery = null
+@param AddAccounts.Added added = null
+@param Failure failure = null
+
+!{var started = t.say("task.started", task.created(), task.startedBy().map(t::name).orElse(t.say("task.operator")));}
+@template.part.page(v, title = TasksPage.title(t, task), lead = t.say("task.lead", String.valueOf(task.task()), started),
+    isRefreshed = !task.state().hasEnded(), content = @`
+    @if(!task.state().hasEnded())
+        <div class="card card-body">
+            <div id="task-progress" role="status">
+                <p class="mb-1">
+                    ${t.text(task.cancelRequested() ? "task.cancelling" : Words.key("task.state", task.state()))}
+                    @if(task.total() > 0)· ${t.say("usage.of", task.done(), task.total())}@endif
+                </p>
+                <progress value="${task.total() > 0 ? String.valueOf(task.done()) : null}" max="${Math.max(1, task.total())}"
+                          aria-label="${t.text("task.progress")}"></progress>
+            </div>
+            <p class="details mt-2">${t.text("task.continues")}</p>
+            @if(!v.caller().get().readOnly() || v.isOwn())
+                @template.part.button(v, v.link("/tasks/cancel", "task", task.task()), "task.cancel")
+            @endif
+        </div>
+    @elseif(failure != null)
+        @template.part.failure(v, failure)
+        @if(task.done() > 0)<p>${t.say("task.partly", task.done(), task.total())}</p>@endif
+    @elseif(task.state() == TaskState.CANCELLED)
+        <div class="alert alert-warning" role="status">${t.text("task.cancelled")}</div>
+    @elseif(recovery != null && recovery.mailboxes().isEmpty())
+        <div class="alert alert-info" role="status">${t.text("recovery.done.nothing")}</div>
+    @elseif(recovery != null)
+        <div class="alert alert-success" role="status">
+            ${recovery.messages() == 0 ? t.say("recovery.done.changes") : t.say("recovery.done", recovery.messages())}
+        </div>
+        <div class="card">@template.part.recovery(v, recovery)</div>
+    @elseif(added != null)
+        @template.part.added(v, task.task(), added, isPreview)
+    @else
+        <div class="alert alert-success" role="status">${t.text("task.state.done")}</div>
+        @if(task.result().isPresent())
+            <div class="card card-body font-monospace small" lang="en">${t.name(task.result().get().text())}</div>
+        @endif
+    @endif
+    @if(task.state().hasEnded() && task.account().isPresent() && v.may(ListMissing.class) && v.otherAccount().or(v::ownAccount).isPresent())
+        <p><a href="${v.link("/missing")}">${t.text("task.more-missing")}</a></p>
+    @endif
+`)
