@@ -5,6 +5,7 @@ import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;

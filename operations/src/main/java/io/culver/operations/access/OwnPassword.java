@@ -1,10 +1,9 @@
-package io.culver.operations.login;
+package io.culver.operations.access;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.operations.access.PasswordCheck;
 import io.culver.operations.api.Services;
 import java.util.Optional;
 
@@ -16,7 +15,7 @@ public final class OwnPassword {
     private OwnPassword() {}
 
     /** As {@link #check}, if the account is the caller's own. */
-    static void require(Services on, DirectoryEntry account, Optional<Secret> password) {
+    public static void require(Services on, DirectoryEntry account, Optional<Secret> password) {
         if (on.caller().owns(account.account())) {
             check(on, account, password);
         }
