@@ -15,8 +15,10 @@ import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
+import io.culver.model.login.LoginAlarm;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -233,6 +235,38 @@ class LoginHistoryTest {
         logIn(stranger(2));
         write();
         assertEquals(1, alarms("new-country"));
+    }
+
+    @Test
+    void numbersItsAlarmsAndKeepsTheLatest() {
+        for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
+            fail(ADA, stranger(255), MailError.AUTHENTICATION_FAILED);
+        }
+        history.flush();
+        write();
+        for (int i = 0; i <= LoginHistoryLimits.PAST_ALARMS; i++) {
+            logIn(stranger(i));
+            write();
+        }
+
+        List<LoginAlarm> kept = history.alarms(ACCOUNT).kept();
+        assertEquals(LoginHistoryLimits.PAST_ALARMS, kept.size());
+        assertEquals(
+                new LoginAlarm(
+                        2,
+                        start,
+                        LoginAlarm.Kind.LOGIN_AFTER_GUESSES,
+                        stranger(1).address(),
+                        Optional.of("FR"),
+                        20),
+                kept.getFirst());
+
+        clock.advance(LoginHistoryLimits.LOGINS_KEPT.plusDays(1));
+        logIn(stranger(100));
+        write();
+        assertEquals(
+                new PastAlarms(List.of(), LoginHistoryLimits.PAST_ALARMS + 1),
+                history.alarms(ACCOUNT));
     }
 
     private static LoginClient stranger(int network) {

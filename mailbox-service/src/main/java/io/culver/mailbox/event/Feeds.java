@@ -132,7 +132,7 @@ public final class Feeds implements LogReceiver, AutoCloseable {
     }
 
     private List<Feed> create(EventReceiver receiver) {
-        var health = new ReceiverHealth(receiver, node);
+        var health = new ReceiverHealth(receiver, node.receivers(), node.clock(), node.random());
         List<Feed> feeds =
                 Stream.of(false, true)
                         .map(ofAlarms -> new Feed(receiver, ofAlarms, node, naming, health))

@@ -4,9 +4,11 @@ import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.mailbox.limits.EventLimits;
 import io.culver.model.MailException;
 import io.culver.proto.log.LogText;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,14 +20,19 @@ final class ReceiverHealth {
     private static final Logger log = LoggerFactory.getLogger(ReceiverHealth.class);
 
     private final EventReceiver receiver;
-    private final EventEnvironment node;
+    private final StoredReceivers stored;
+    private final Clock clock;
+    private final RandomGenerator random;
     private Optional<Instant> failingSince = Optional.empty();
     private Instant nextCall = Instant.MIN;
     private Instant reported = Instant.MIN;
 
-    ReceiverHealth(EventReceiver receiver, EventEnvironment node) {
+    ReceiverHealth(
+            EventReceiver receiver, StoredReceivers stored, Clock clock, RandomGenerator random) {
         this.receiver = receiver;
-        this.node = node;
+        this.stored = stored;
+        this.clock = clock;
+        this.random = random;
     }
 
     synchronized boolean isFailing() {
@@ -38,7 +45,7 @@ final class ReceiverHealth {
 
     void refused(EventCaller.Refusal refusal) {
         synchronized (this) {
-            Instant now = node.clock().instant();
+            Instant now = clock.instant();
             if (failingSince.isEmpty()) {
                 failingSince = Optional.of(now);
                 nextCall = now;
@@ -51,7 +58,7 @@ final class ReceiverHealth {
 
     /** Whether the sender that asks may make the next call now. */
     synchronized boolean takeCall() {
-        Instant now = node.clock().instant();
+        Instant now = clock.instant();
         if (failingSince.isEmpty()) {
             return true;
         }
@@ -60,7 +67,7 @@ final class ReceiverHealth {
         }
         Duration pause = bounded(Duration.between(failingSince.get(), now));
         // A random part keeps nodes from calling at the same time.
-        nextCall = now.plus(pause).minusMillis(node.random().nextLong(pause.toMillis() / 4));
+        nextCall = now.plus(pause).minusMillis(random.nextLong(pause.toMillis() / 4));
         return true;
     }
 
@@ -74,7 +81,7 @@ final class ReceiverHealth {
 
     /** Logs and stores an error, unless there was one a moment ago. */
     void report(String reason) {
-        Instant now = node.clock().instant();
+        Instant now = clock.instant();
         if (!isDue(now)) {
             return;
         }
@@ -84,7 +91,7 @@ final class ReceiverHealth {
                 .addKeyValue("reason", shown)
                 .log("Receiver does not get its events; they wait and are sent again");
         try {
-            node.receivers().note(receiver, new EventReceiver.Failure(now, shown));
+            stored.note(receiver, new EventReceiver.Failure(now, shown));
         } catch (MailException failure) {
             log.atDebug().setCause(failure).log("Error of a receiver not stored");
         }
