@@ -230,7 +230,9 @@ class NoEventLostTest {
             assertEquals(expected, EventNode.told(events));
             assertEquals(
                     events.stream()
-                            .sorted(Comparator.comparing(Event::number).thenComparing(Event::index))
+                            .sorted(
+                                    Comparator.comparingLong(Event::number)
+                                            .thenComparingLong(Event::index))
                             .toList(),
                     events);
             events.stream()
