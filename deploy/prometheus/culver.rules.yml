@@ -224,6 +224,14 @@ groups:
         annotations:
           summary: "The spam filter does not learn from {{ $labels.instance }}"
           runbook: docs/spam.md#when-the-filter-is-away
+      - alert: CulverReceiverAway
+        expr: >-
+          culver_events_failing_receivers > 0
+        for: 1h
+        labels: {severity: info}
+        annotations:
+          summary: "A receiver does not take its events from {{ $labels.instance }}"
+          runbook: docs/events.md#when-a-receiver-is-away
       - alert: CulverIndexCopiesDiscarded
         expr: >-
           increase(search_copies_discarded_total[1h]) > 0

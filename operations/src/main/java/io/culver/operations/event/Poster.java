@@ -35,6 +35,7 @@ import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
@@ -112,7 +113,8 @@ final class Poster implements AutoCloseable {
         call.headers().forEach(request::setHeader);
         request.setHeader(HttpHeaders.USER_AGENT, "Culver");
         request.setEntity(new StringEntity(call.body(), ContentType.APPLICATION_JSON));
-        Future<Optional<Refusal>> response = threads.submit(() -> exchange(request));
+        Future<Optional<Refusal>> response =
+                threads.submit(() -> exchange(HttpHost.create(address), request));
         try {
             return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
@@ -127,8 +129,8 @@ final class Poster implements AutoCloseable {
         }
     }
 
-    private Optional<Refusal> exchange(HttpPost request) throws IOException {
-        ClassicHttpResponse response = http.executeOpen(null, request, null);
+    private Optional<Refusal> exchange(HttpHost host, HttpPost request) throws IOException {
+        ClassicHttpResponse response = http.executeOpen(host, request, null);
         try {
             HttpEntity body = response.getEntity();
             if (body != null) {

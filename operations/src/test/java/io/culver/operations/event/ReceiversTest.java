@@ -406,7 +406,7 @@ class ReceiversTest {
         node.deliver(ada, "two");
 
         assertEquals(0, node.services.get(Receivers.class).waitingAccounts(removed));
-        assertEquals(MailError.NO_SUCH_ACCOUNT, refusal(() -> node.show("panel", "")));
+        assertEquals(MailError.NO_SUCH_TARGET, refusal(() -> node.show("panel", "")));
     }
 
     @Test

@@ -75,6 +75,10 @@ final class LocalMailboxService implements AutoCloseable {
         return Nodes.one(server.channel());
     }
 
+    List<Object> parts() {
+return service.parts();
+}
+
     SimpleMeterRegistry meters() {
         return meters;
     }

@@ -21,6 +21,7 @@ public final class ServiceBenchmark {
                                           mailbox
               indexes ACCOUNTS MESSAGES   search indexes of accounts with MESSAGES each: indexing
                                           mail, opening an index, taking it over from another node
+              events COMMITS              what a receiver of events costs a mailbox node
               compaction MEBIBYTES        Cassandra's strategies of compaction, on tables of that size
               sizes DIRECTORY             octets stored for each message; DIRECTORY is
                                           store/rocksdb in the data directory of a stopped server\
@@ -76,6 +77,10 @@ public final class ServiceBenchmark {
                 int accounts = number(given.get(1));
                 int messages = number(given.get(2));
                 yield report -> SearchIndexes.measure(directory, accounts, messages, report);
+            }
+            case "events 2" -> {
+                int commits = number(given.get(1));
+                yield report -> EventCosts.measure(directory, commits, report);
             }
             case "compaction 2" -> {
                 int mebibytes = number(given.get(1));

@@ -1,0 +1,176 @@
+package io.culver.perf.service;
+
+import io.culver.model.AccountId;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.util.Locale;
+import java.util.stream.Stream;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.storage.embedded.EmbeddedConfig;
+import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.testkit.net.WebhookServer;
+import java.util.List;
+import io.culver.mailbox.store.SnapshotStore;
+import java.nio.file.Path;
+import io.culver.testkit.CountedCalls;
+import java.util.ArrayList;
+import io.culver.accounts.store.AccountStore;
+import java.util.stream.Collectors;
+import java.util.concurrent.Semaphore;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Map;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.model.Network;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.Store;
+import io.culver.perf.report.Report;
+import io.culver.perf.report.Unit;
+import io.culver.perf.report.Samples;
+import io.culver.perf.report.Quantity;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import com.sun.management.OperatingSystemMXBean;
+import io.culver.operations.event.AddReceiver;
+import io.culver.operations.event.ReceiverName;
+import io.culver.operations.event.ReceiverAddress;
+import io.culver.operations.event.RemoveReceiver;
+import io.culver.operations.event.EventTopic;
+import io.culver.operations.api.Parts;
+import io.culver.operations.api.Services;
+import io.culver.operations.api.Caller;
+import io.culver.operations.api.OutsideAddresses;
+
+/**
+ * What a receiver of events costs a mailbox node on the embedded store. Messages are appended one by
+ * one, to a hundred accounts in turn. A working receiver gets each in a call of its own, which is the
+ * dearest case.
+ */
+final class EventCosts {
+    private static final int ACCOUNTS = 100;
+
+    /** After one that warms the JVM up. */
+    private static final int ROUNDS = 3;
+
+    private static final ReceiverName NAME = new ReceiverName("measured");
+    private static final byte[] MESSAGE =
+            ("From: eve@example.com\r\nSubject: harbour\r\n\r\n" + "The ferry leaves at nine.\r\n".repeat(150)).getBytes(StandardCharsets.US_ASCII);
+
+    private enum Receiver {
+        NONE,
+        WORKING,
+        DEAD
+    }
+
+    private final LocalMailboxService node;
+    private final Services services;
+    private final Semaphore received = new Semaphore(0);
+    private final List<AccountId> accounts = new ArrayList<>();
+
+    private EventCosts(LocalMailboxService node) {
+        this.node = node;
+        var parts = new Parts(node.parts());
+        parts.add(new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
+        var topic = new EventTopic();
+        topic.addTo(parts);
+        services = new Services(parts, Caller.OPERATOR);
+        topic.start(services);
+        for (int i = 0; i < ACCOUNTS; i++) {
+            accounts.add(node.newAccount());
+            node.create(accounts.getLast(), "Mail");
+        }
+    }
+
+    static void measure(Path directory, int commits, Report report) throws Exception {
+        var counted = new CountedCalls();
+        try (Store store = EmbeddedStore.open(EmbeddedConfig.in(directory));
+                var node = new LocalMailboxService(counting(store, counted))) {
+            var costs = new EventCosts(node);
+            Map<Receiver, List<Double>> millis = new EnumMap<>(Receiver.class);
+            for (int round = 0; round <= ROUNDS; round++) {
+                for (Receiver receiver : Receiver.values()) {
+                    Cost cost = costs.run(receiver, commits, counted);
+                    if (round > 0) {
+                        millis.computeIfAbsent(receiver, _ -> new ArrayList<>()).add(cost.nanos() / 1e6 / commits);
+                    }
+                    if (round == ROUNDS) {
+                        report.remark("Calls of the store for each commit, receiver " + word(receiver), cost.callsOfEach(commits));
+                    }
+                }
+            }
+            millis.forEach((receiver, all) ->
+                    report.add(Report.OURS, Quantity.of("processor time for each commit, receiver " + word(receiver), Unit.MILLISECONDS), Samples.of(all)));
+        }
+    }
+
+    private static String word(Receiver receiver) {
+        return receiver.name().toLowerCase(Locale.ROOT);
+    }
+
+    private record Cost(long nanos, Map<String, Long> calls) {
+        /** Without those that fewer than one in 50 commits make. */
+        String callsOfEach(int commits) {
+            return calls.entrySet().stream()
+                    .filter(it -> 50 * it.getValue() >= commits)
+                    .map(it -> String.format(Locale.ROOT, "%s %.2f", it.getKey(), (double) it.getValue() / commits))
+                    .collect(Collectors.joining(", "));
+        }
+    }
+
+    private Cost run(Receiver receiver, int commits, CountedCalls counted) throws Exception {
+        try (var server = new WebhookServer((_, _) -> {
+            received.release();
+            return 204;
+        })) {
+            if (receiver == Receiver.WORKING) {
+                server.start();
+            }
+            if (receiver != Receiver.NONE) {
+                var address = Optional.of(new ReceiverAddress(server.address().toString()));
+                var _ = new AddReceiver(NAME, Optional.empty(), List.of(), address).run(services);
+            }
+            append(receiver, ACCOUNTS); // meanwhile the first listing of positions ends
+            var _ = counted.take();
+            long before = processorNanos();
+            append(receiver, commits);
+            var cost = new Cost(processorNanos() - before, counted.take());
+            var _ = new RemoveReceiver(NAME, Optional.empty()).run(services);
+            return cost;
+        }
+    }
+
+    private void append(Receiver receiver, int count) throws Exception {
+        for (int i = 0; i < count; i++) {
+            var _ = node.append(accounts.get(i % ACCOUNTS), "Mail", List.of(MESSAGE));
+            if (receiver == Receiver.WORKING && !received.tryAcquire(1, TimeUnit.MINUTES)) {
+                throw new IOException("the receiver was not called");
+            }
+        }
+    }
+
+    /** Of the whole process, without the threads of the receiver. */
+    private static long processorNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long receivers =
+                Stream.of(threads.dumpAllThreads(false, false, 0))
+                        .filter(it -> it.getThreadName().startsWith("HTTP-"))
+                        .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.getThreadId())))
+                        .sum();
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime() - receivers;
+    }
+
+    private static Store counting(Store store, CountedCalls counted) {
+        AccountStore accounts = store.accounts();
+        return new Store(
+                counted.of(AccountLog.class, store.accountLog()), counted.of(SnapshotStore.class, store.snapshots()),
+                counted.of(MessageStore.class, store.messages()), counted.of(BlobStore.class, store.blobs()),
+                store.indexManifests(), store.parcels(), store.retentions(), store.uidls(), store.expiries(),
+                counted.of(LogPositions.class, store.positions()),
+                new AccountStore(counted.of(AccountDirectory.class, accounts.directory()), accounts.credentials(), accounts.logins(),
+                        accounts.grants(), accounts.sharing(), counted.of(Registry.class, accounts.registry())),
+                store.backup(), store.lostChanges(), store.layout(), store.onClose());
+    }
+}

@@ -1,0 +1,175 @@
+package io.culver.standalone.whole;
+
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import org.junit.jupiter.api.Tag;
+import java.util.function.Consumer;
+import io.culver.testkit.imap.ImapClient;
+import java.util.Set;
+import io.culver.standalone.administration.AdministrationClient;
+import org.junit.jupiter.api.Test;
+import io.culver.testkit.net.WebhookServer;
+import java.util.List;
+import java.nio.file.Path;
+import java.util.function.Predicate;
+import java.util.ArrayList;
+import java.util.stream.Collectors;
+import io.culver.testkit.cassandra.CassandraNode;
+import org.junit.jupiter.api.AfterEach;
+import java.io.IOException;
+import java.util.stream.LongStream;
+import java.util.Optional;
+import java.util.HashSet;
+import java.nio.file.Files;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.io.TempDir;
+import static io.culver.testkit.Eventually.eventually;
+import java.util.concurrent.CancellationException;
+import io.culver.operations.event.Event;
+import io.culver.operations.event.AddReceiver;
+import io.culver.operations.event.ReceiverName;
+import io.culver.operations.event.ReceiverAddress;
+import io.culver.operations.event.FollowEvents;
+import io.culver.operations.event.ConfirmEvents;
+import io.culver.operations.event.ShowReceiver;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.grpc.OperationsClient;
+
+
+/** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
+@Tag("proof")
+class EventsIT {
+    private static final int APPENDED_AT_ONCE = 100;
+    private static final String SETTING = "http: {private-targets: 127.0.0.1}";
+
+    @TempDir private Path folder;
+    private final int port = CulverProcess.freePort();
+
+    /** The subjects, without those of events that came again. */
+    private final List<String> subjects = new ArrayList<>();
+
+    private final Set<String> ids = new HashSet<>();
+    private final WebhookServer receiver = new WebhookServer((call, _) -> take(RecordJson.readResult(Body.class, call.body()).data()));
+
+    /** What the test reads of a call. */
+    public record Body(List<Event> data) {}
+
+    private synchronized int take(List<Event> events) {
+        events.stream()
+                .filter(it -> ids.add(it.id()))
+                .forEach(it -> subjects.add(it.message().orElseThrow().subject().orElseThrow().value()));
+        return 204;
+    }
+
+    private synchronized int count() {
+        return subjects.size();
+    }
+
+    @AfterEach
+    void stop() {
+        receiver.close();
+    }
+
+    @Test
+    void aServerThatIsKilledSendsTheRestAfterItsStart() throws Exception {
+        int inARound = 5_000;
+        for (int round = 0; round < 3; round++) {
+            try (CulverProcess culver = start()) {
+                if (round == 0) {
+                    add(folder.resolve("data"), "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+                }
+                if (round < 2) {
+                    append(round * inARound, inARound);
+                    culver.kill(); // at once: the receiver is away, or has just been called
+                    receiver.start();
+                } else {
+                    await(2 * inARound);
+                }
+            }
+        }
+        check(2 * inARound);
+    }
+
+    @Test
+    void anotherNodeSendsTheEventsOfOneThatIsKilledAndAnyNodeStreamsThem() throws Exception {
+        int count = 1_000;
+        List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
+        try (var cluster = new Cluster(folder, CassandraNode.shared(), "events")) {
+            cluster.certify();
+            cluster.route(ports);
+            cluster.configure(SETTING);
+            List<CulverProcess> nodes = List.of(cluster.startMailbox(ports.getFirst()), cluster.startMailbox(ports.getLast()));
+            var _ = cluster.startFrontend(ports.getFirst(), port);
+            List<Path> data = ports.stream().map(it -> Cluster.data(folder, "mailbox", it, 0)).toList();
+            add(data.getFirst(), "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+            add(data.getLast(), "fetching", Optional.empty());
+
+            append(0, count);
+            Predicate<CulverProcess> sends = it -> it.output().contains("Receiver does not get its events");
+            eventually(() -> nodes.stream().anyMatch(sends));
+            int killed = sends.test(nodes.getFirst()) ? 0 : 1;
+            nodes.get(killed).kill();
+            receiver.start();
+
+            await(count);
+            check(count);
+            fetch(data.get(1 - killed), count);
+        }
+    }
+
+    private void fetch(Path data, int count) {
+        var name = new ReceiverName("fetching");
+        List<Long> uids = new ArrayList<>();
+        try (AdministrationClient connection = AdministrationClient.open(data)) {
+            var client = new OperationsClient(connection.channel());
+            Consumer<FollowEvents.Batch> handler = batch -> {
+                batch.events().forEach(it -> uids.add(it.message().orElseThrow().uid()));
+                client.run(new ConfirmEvents(name, Optional.empty(), batch.receipt().stream().toList()));
+                if (uids.size() >= count) {
+                    throw new CancellationException();
+                }
+            };
+            assertThrows(CancellationException.class, () -> client.follow(new FollowEvents(name, Optional.empty()), handler));
+            assertEquals(0, client.run(new ShowReceiver(name, Optional.empty())).waitingAccounts());
+        }
+        assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), uids);
+    }
+
+    private CulverProcess start() throws IOException, InterruptedException {
+        return CulverProcess.start(
+                "serve",
+                "--config=" + Files.writeString(folder.resolve("culver.yml"), "culver: {warm-up: false, " + SETTING + "}"),
+                "--data=" + folder.resolve("data"),
+                "--port=" + port,
+                "--insecure-plaintext-login",
+                "--account=" + CulverProcess.ACCOUNT,
+                "--password=" + CulverProcess.PASSWORD);
+    }
+
+    private static void add(Path data, String name, Optional<ReceiverAddress> address) {
+        try (AdministrationClient connection = AdministrationClient.open(data)) {
+            var _ = new OperationsClient(connection.channel()).run(new AddReceiver(new ReceiverName(name), Optional.empty(), List.of(), address));
+        }
+    }
+
+    private void append(int from, int count) {
+        try (ImapClient client = CulverProcess.logIn(port)) {
+            for (int first = from; first < from + count; first += APPENDED_AT_ONCE) {
+                client.command(
+                                IntStream.range(first, first + APPENDED_AT_ONCE)
+                                        .mapToObj(it -> "Subject: " + it + "\r\n\r\nText\r\n")
+                                        .map(it -> " {" + it.length() + "+}\r\n" + it)
+                                        .collect(Collectors.joining("", "APPEND INBOX", "")))
+                        .orThrow();
+            }
+        }
+    }
+
+    private void await(int count) {
+        eventually(() -> count() >= count);
+    }
+
+    private synchronized void check(int count) {
+        assertEquals(IntStream.range(0, count).mapToObj(Integer::toString).toList(), subjects);
+    }
+}
