@@ -117,8 +117,7 @@ public final class Receivers {
     /** Fails with {@code NO_SUCH_TARGET} if no receiver has this name. */
     public EventReceiver require(EventReceiver.Name name) {
         return stored.find(name)
-                .orElseThrow(
-                        () -> new MailException(MailError.NO_SUCH_TARGET, "No such receiver"));
+                .orElseThrow(() -> new MailException(MailError.NO_SUCH_TARGET, "No such receiver"));
     }
 
     /** Deletes a receiver with its positions, or completes that. Returns false if there is none. */

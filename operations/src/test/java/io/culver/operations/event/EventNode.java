@@ -73,6 +73,7 @@ final class EventNode implements AutoCloseable {
     final MailboxService service;
     final Services services;
     private final Parts parts;
+    private boolean isClosed;
 
     EventNode(Store store, Clock clock) {
         this(store, clock, LOOPBACK);
@@ -309,8 +310,11 @@ final class EventNode implements AutoCloseable {
 
     @Override
     public void close() {
-        service.leave();
-        parts.close();
-        service.close();
+        if (!isClosed) {
+            isClosed = true;
+            service.leave();
+            parts.close();
+            service.close();
+        }
     }
 }

@@ -1,53 +1,54 @@
 package io.culver.perf.service;
 
-import io.culver.model.AccountId;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.util.Locale;
-import java.util.stream.Stream;
-import io.culver.accounts.store.AccountDirectory;
-import io.culver.storage.embedded.EmbeddedConfig;
-import io.culver.mailbox.store.embedded.EmbeddedStore;
-import io.culver.mailbox.store.AccountLog;
-import io.culver.mailbox.store.LogPositions;
-import io.culver.testkit.net.WebhookServer;
-import java.util.List;
-import io.culver.mailbox.store.SnapshotStore;
-import java.nio.file.Path;
-import io.culver.testkit.CountedCalls;
-import java.util.ArrayList;
-import io.culver.accounts.store.AccountStore;
-import java.util.stream.Collectors;
-import java.util.concurrent.Semaphore;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.Map;
-import io.culver.mailbox.store.MessageStore;
-import io.culver.model.Network;
-import io.culver.mailbox.store.BlobStore;
-import io.culver.accounts.store.Registry;
-import io.culver.mailbox.store.Store;
-import io.culver.perf.report.Report;
-import io.culver.perf.report.Unit;
-import io.culver.perf.report.Samples;
-import io.culver.perf.report.Quantity;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import com.sun.management.OperatingSystemMXBean;
-import io.culver.operations.event.AddReceiver;
-import io.culver.operations.event.ReceiverName;
-import io.culver.operations.event.ReceiverAddress;
-import io.culver.operations.event.RemoveReceiver;
-import io.culver.operations.event.EventTopic;
-import io.culver.operations.api.Parts;
-import io.culver.operations.api.Services;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.SnapshotStore;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.embedded.EmbeddedStore;
+import io.culver.model.AccountId;
+import io.culver.model.Network;
 import io.culver.operations.api.Caller;
 import io.culver.operations.api.OutsideAddresses;
+import io.culver.operations.api.Parts;
+import io.culver.operations.api.Services;
+import io.culver.operations.event.AddReceiver;
+import io.culver.operations.event.EventTopic;
+import io.culver.operations.event.ReceiverAddress;
+import io.culver.operations.event.ReceiverName;
+import io.culver.operations.event.RemoveReceiver;
+import io.culver.perf.report.Quantity;
+import io.culver.perf.report.Report;
+import io.culver.perf.report.Samples;
+import io.culver.perf.report.Unit;
+import io.culver.storage.embedded.EmbeddedConfig;
+import io.culver.testkit.CountedCalls;
+import io.culver.testkit.net.WebhookServer;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * What a receiver of events costs a mailbox node on the embedded store. Messages are appended one by
- * one, to a hundred accounts in turn. A working receiver gets each in a call of its own, which is the
- * dearest case.
+ * What a receiver of events costs a mailbox node on the embedded store. Messages are appended one
+ * by one, to a hundred accounts in turn. A working receiver gets each in a call of its own, which
+ * is the dearest case.
  */
 final class EventCosts {
     private static final int ACCOUNTS = 100;
@@ -57,7 +58,9 @@ final class EventCosts {
 
     private static final ReceiverName NAME = new ReceiverName("measured");
     private static final byte[] MESSAGE =
-            ("From: eve@example.com\r\nSubject: harbour\r\n\r\n" + "The ferry leaves at nine.\r\n".repeat(150)).getBytes(StandardCharsets.US_ASCII);
+            ("From: eve@example.com\r\nSubject: harbour\r\n\r\n"
+                            + "The ferry leaves at nine.\r\n".repeat(150))
+                    .getBytes(StandardCharsets.US_ASCII);
 
     private enum Receiver {
         NONE,
@@ -94,15 +97,23 @@ final class EventCosts {
                 for (Receiver receiver : Receiver.values()) {
                     Cost cost = costs.run(receiver, commits, counted);
                     if (round > 0) {
-                        millis.computeIfAbsent(receiver, _ -> new ArrayList<>()).add(cost.nanos() / 1e6 / commits);
+                        millis.computeIfAbsent(receiver, _ -> new ArrayList<>())
+                                .add(cost.nanos() / 1e6 / commits);
                     }
                     if (round == ROUNDS) {
-                        report.remark("Calls of the store for each commit, receiver " + word(receiver), cost.callsOfEach(commits));
+                        report.remark(
+                                "Calls of the store for each commit, receiver " + word(receiver),
+                                cost.callsOfEach(commits));
                     }
                 }
             }
             millis.forEach((receiver, all) ->
-                    report.add(Report.OURS, Quantity.of("processor time for each commit, receiver " + word(receiver), Unit.MILLISECONDS), Samples.of(all)));
+                    report.add(
+                            Report.OURS,
+                            Quantity.of(
+                                    "processor time for each commit, receiver " + word(receiver),
+                                    Unit.MILLISECONDS),
+                            Samples.of(all)));
         }
     }
 
@@ -115,16 +126,22 @@ final class EventCosts {
         String callsOfEach(int commits) {
             return calls.entrySet().stream()
                     .filter(it -> 50 * it.getValue() >= commits)
-                    .map(it -> String.format(Locale.ROOT, "%s %.2f", it.getKey(), (double) it.getValue() / commits))
+                    .map(it ->
+                            String.format(
+                                    Locale.ROOT,
+                                    "%s %.2f",
+                                    it.getKey(),
+                                    (double) it.getValue() / commits))
                     .collect(Collectors.joining(", "));
         }
     }
 
     private Cost run(Receiver receiver, int commits, CountedCalls counted) throws Exception {
-        try (var server = new WebhookServer((_, _) -> {
-            received.release();
-            return 204;
-        })) {
+        try (var server =
+                new WebhookServer((_, _) -> {
+                    received.release();
+                    return 204;
+                })) {
             if (receiver == Receiver.WORKING) {
                 server.start();
             }
@@ -159,18 +176,33 @@ final class EventCosts {
                         .filter(it -> it.getThreadName().startsWith("HTTP-"))
                         .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.getThreadId())))
                         .sum();
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime() - receivers;
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime()
+                - receivers;
     }
 
     private static Store counting(Store store, CountedCalls counted) {
         AccountStore accounts = store.accounts();
         return new Store(
-                counted.of(AccountLog.class, store.accountLog()), counted.of(SnapshotStore.class, store.snapshots()),
-                counted.of(MessageStore.class, store.messages()), counted.of(BlobStore.class, store.blobs()),
-                store.indexManifests(), store.parcels(), store.retentions(), store.uidls(), store.expiries(),
+                counted.of(AccountLog.class, store.accountLog()),
+                counted.of(SnapshotStore.class, store.snapshots()),
+                counted.of(MessageStore.class, store.messages()),
+                counted.of(BlobStore.class, store.blobs()),
+                store.indexManifests(),
+                store.parcels(),
+                store.retentions(),
+                store.uidls(),
+                store.expiries(),
                 counted.of(LogPositions.class, store.positions()),
-                new AccountStore(counted.of(AccountDirectory.class, accounts.directory()), accounts.credentials(), accounts.logins(),
-                        accounts.grants(), accounts.sharing(), counted.of(Registry.class, accounts.registry())),
-                store.backup(), store.lostChanges(), store.layout(), store.onClose());
+                new AccountStore(
+                        counted.of(AccountDirectory.class, accounts.directory()),
+                        accounts.credentials(),
+                        accounts.logins(),
+                        accounts.grants(),
+                        accounts.sharing(),
+                        counted.of(Registry.class, accounts.registry())),
+                store.backup(),
+                store.lostChanges(),
+                store.layout(),
+                store.onClose());
     }
 }

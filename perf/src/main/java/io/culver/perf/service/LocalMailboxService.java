@@ -76,8 +76,8 @@ final class LocalMailboxService implements AutoCloseable {
     }
 
     List<Object> parts() {
-return service.parts();
-}
+        return service.parts();
+    }
 
     SimpleMeterRegistry meters() {
         return meters;

@@ -1,40 +1,40 @@
 package io.culver.standalone.whole;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import org.junit.jupiter.api.Tag;
-import java.util.function.Consumer;
-import io.culver.testkit.imap.ImapClient;
-import java.util.Set;
-import io.culver.standalone.administration.AdministrationClient;
-import org.junit.jupiter.api.Test;
-import io.culver.testkit.net.WebhookServer;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.function.Predicate;
-import java.util.ArrayList;
-import java.util.stream.Collectors;
-import io.culver.testkit.cassandra.CassandraNode;
-import org.junit.jupiter.api.AfterEach;
-import java.io.IOException;
-import java.util.stream.LongStream;
-import java.util.Optional;
-import java.util.HashSet;
-import java.nio.file.Files;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.io.TempDir;
 import static io.culver.testkit.Eventually.eventually;
-import java.util.concurrent.CancellationException;
-import io.culver.operations.event.Event;
-import io.culver.operations.event.AddReceiver;
-import io.culver.operations.event.ReceiverName;
-import io.culver.operations.event.ReceiverAddress;
-import io.culver.operations.event.FollowEvents;
-import io.culver.operations.event.ConfirmEvents;
-import io.culver.operations.event.ShowReceiver;
-import io.culver.operations.api.RecordJson;
-import io.culver.operations.grpc.OperationsClient;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.event.AddReceiver;
+import io.culver.operations.event.ConfirmEvents;
+import io.culver.operations.event.Event;
+import io.culver.operations.event.FollowEvents;
+import io.culver.operations.event.ReceiverAddress;
+import io.culver.operations.event.ReceiverName;
+import io.culver.operations.event.ShowReceiver;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.WebhookServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
 @Tag("proof")
@@ -49,7 +49,9 @@ class EventsIT {
     private final List<String> subjects = new ArrayList<>();
 
     private final Set<String> ids = new HashSet<>();
-    private final WebhookServer receiver = new WebhookServer((call, _) -> take(RecordJson.readResult(Body.class, call.body()).data()));
+    private final WebhookServer receiver =
+            new WebhookServer(
+                    (call, _) -> take(RecordJson.readResult(Body.class, call.body()).data()));
 
     /** What the test reads of a call. */
     public record Body(List<Event> data) {}
@@ -57,7 +59,8 @@ class EventsIT {
     private synchronized int take(List<Event> events) {
         events.stream()
                 .filter(it -> ids.add(it.id()))
-                .forEach(it -> subjects.add(it.message().orElseThrow().subject().orElseThrow().value()));
+                .forEach(it ->
+                        subjects.add(it.message().orElseThrow().subject().orElseThrow().value()));
         return 204;
     }
 
@@ -76,7 +79,10 @@ class EventsIT {
         for (int round = 0; round < 3; round++) {
             try (CulverProcess culver = start()) {
                 if (round == 0) {
-                    add(folder.resolve("data"), "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+                    add(
+                            folder.resolve("data"),
+                            "called",
+                            Optional.of(new ReceiverAddress(receiver.address().toString())));
                 }
                 if (round < 2) {
                     append(round * inARound, inARound);
@@ -98,14 +104,22 @@ class EventsIT {
             cluster.certify();
             cluster.route(ports);
             cluster.configure(SETTING);
-            List<CulverProcess> nodes = List.of(cluster.startMailbox(ports.getFirst()), cluster.startMailbox(ports.getLast()));
+            List<CulverProcess> nodes =
+                    List.of(
+                            cluster.startMailbox(ports.getFirst()),
+                            cluster.startMailbox(ports.getLast()));
             var _ = cluster.startFrontend(ports.getFirst(), port);
-            List<Path> data = ports.stream().map(it -> Cluster.data(folder, "mailbox", it, 0)).toList();
-            add(data.getFirst(), "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+            List<Path> data =
+                    ports.stream().map(it -> Cluster.data(folder, "mailbox", it, 0)).toList();
+            add(
+                    data.getFirst(),
+                    "called",
+                    Optional.of(new ReceiverAddress(receiver.address().toString())));
             add(data.getLast(), "fetching", Optional.empty());
 
             append(0, count);
-            Predicate<CulverProcess> sends = it -> it.output().contains("Receiver does not get its events");
+            Predicate<CulverProcess> sends =
+                    it -> it.output().contains("Receiver does not get its events");
             eventually(() -> nodes.stream().anyMatch(sends));
             int killed = sends.test(nodes.getFirst()) ? 0 : 1;
             nodes.get(killed).kill();
@@ -122,14 +136,19 @@ class EventsIT {
         List<Long> uids = new ArrayList<>();
         try (AdministrationClient connection = AdministrationClient.open(data)) {
             var client = new OperationsClient(connection.channel());
-            Consumer<FollowEvents.Batch> handler = batch -> {
-                batch.events().forEach(it -> uids.add(it.message().orElseThrow().uid()));
-                client.run(new ConfirmEvents(name, Optional.empty(), batch.receipt().stream().toList()));
-                if (uids.size() >= count) {
-                    throw new CancellationException();
-                }
-            };
-            assertThrows(CancellationException.class, () -> client.follow(new FollowEvents(name, Optional.empty()), handler));
+            Consumer<FollowEvents.Batch> handler =
+                    batch -> {
+                        batch.events().forEach(it -> uids.add(it.message().orElseThrow().uid()));
+                        client.run(
+                                new ConfirmEvents(
+                                        name, Optional.empty(), batch.receipt().stream().toList()));
+                        if (uids.size() >= count) {
+                            throw new CancellationException();
+                        }
+                    };
+            assertThrows(
+                    CancellationException.class,
+                    () -> client.follow(new FollowEvents(name, Optional.empty()), handler));
             assertEquals(0, client.run(new ShowReceiver(name, Optional.empty())).waitingAccounts());
         }
         assertEquals(LongStream.rangeClosed(1, count).boxed().toList(), uids);
@@ -138,7 +157,10 @@ class EventsIT {
     private CulverProcess start() throws IOException, InterruptedException {
         return CulverProcess.start(
                 "serve",
-                "--config=" + Files.writeString(folder.resolve("culver.yml"), "culver: {warm-up: false, " + SETTING + "}"),
+                "--config="
+                        + Files.writeString(
+                                folder.resolve("culver.yml"),
+                                "culver: {warm-up: false, " + SETTING + "}"),
                 "--data=" + folder.resolve("data"),
                 "--port=" + port,
                 "--insecure-plaintext-login",
@@ -148,7 +170,14 @@ class EventsIT {
 
     private static void add(Path data, String name, Optional<ReceiverAddress> address) {
         try (AdministrationClient connection = AdministrationClient.open(data)) {
-            var _ = new OperationsClient(connection.channel()).run(new AddReceiver(new ReceiverName(name), Optional.empty(), List.of(), address));
+            var _ =
+                    new OperationsClient(connection.channel())
+                            .run(
+                                    new AddReceiver(
+                                            new ReceiverName(name),
+                                            Optional.empty(),
+                                            List.of(),
+                                            address));
         }
     }
 
