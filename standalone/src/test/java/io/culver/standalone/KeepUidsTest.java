@@ -43,6 +43,23 @@ class KeepUidsTest extends KeepUidsFixture {
     }
 
     @Test
+    void theQuotaOfTheSourceMustFitIntoTheDomain() {
+        culver(0, "account", "quota", THERE, "--storage=3M");
+        // bob has the standard quota.
+        culver(0, "domain", "add", "example.org", "--storage=1M", "--max-storage=6M");
+        try {
+            assertHas("exceed its storage", follow(1));
+            culver(0, "domain", "set", "example.org", "--max-storage=7M");
+            assertHas("imported 18 messages", follow(0));
+            assertHas(
+                    "allotted storage: 7340032 of 7340032",
+                    culver(0, "domain", "show", "example.org"));
+        } finally {
+            culver(0, "domain", "remove", "example.org");
+        }
+    }
+
+    @Test
     void nobodyUsesTheAccountUntilItIsOpen() throws IOException {
         there.command("SETACL Work bob lr").orThrow();
         follow(0);

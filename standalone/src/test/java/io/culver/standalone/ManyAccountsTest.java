@@ -45,29 +45,33 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What lists read of an embedded store with 100,000 accounts. */
+/** What lists read of an embedded store with more accounts than one call may read. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ManyAccountsTest {
-    private static final int ACCOUNTS = 100_000;
     private static final int SMALL_ACCOUNTS = 50;
     private static final DomainName SMALL = new DomainName("small.example");
     private static final DomainName OTHER = new DomainName("other.example");
     private static final int SCAN = ListingLimits.BATCHES * ListingLimits.SCANNED;
 
     /** Rows that were read, and reads that found none. */
-    private static final AtomicLong reads = new AtomicLong();
+    private final AtomicLong reads = new AtomicLong();
 
-    @TempDir private static Path data;
-    private static Store store;
-    private static BareNode node;
-    private static Services operator;
+    private Store store;
+    private BareNode node;
+    private Services operator;
+
+    int accounts() {
+        return 12_000;
+    }
 
     @BeforeAll
-    static void start() {
+    void start(@TempDir Path data) {
         store = EmbeddedStore.open(EmbeddedConfig.in(data));
         assertTrue(
-                IntStream.range(0, ACCOUNTS)
+                IntStream.range(0, accounts())
                         .boxed()
                         .gather(
                                 Gatherers.mapConcurrent(
@@ -79,11 +83,11 @@ class ManyAccountsTest {
     }
 
     /** The small domain is spread over the directory. Each thousandth account is disabled. */
-    private static DirectoryEntry entry(int i) {
+    private DirectoryEntry entry(int i) {
         String domain =
-                i % (ACCOUNTS / SMALL_ACCOUNTS) == 1
+                i % (accounts() / SMALL_ACCOUNTS) == 1
                         ? SMALL.value()
-                        : i % (ACCOUNTS / 20) == 2 ? OTHER.value() : "large.example";
+                        : i % (accounts() / 20) == 2 ? OTHER.value() : "large.example";
         return new DirectoryEntry(
                         new LoginName("user%06d@%s".formatted(i, domain)),
                         new AccountId(UUID.randomUUID()),
@@ -91,7 +95,7 @@ class ManyAccountsTest {
                 .withDisabled(i % 1000 == 0);
     }
 
-    private static Store counting(Store all) {
+    private Store counting(Store all) {
         AccountStore accounts = all.accounts();
         return new Store(
                 counting(AccountLog.class, all.accountLog()),
@@ -117,7 +121,7 @@ class ManyAccountsTest {
                 () -> {});
     }
 
-    private static <T> T counting(Class<T> port, T stored) {
+    private <T> T counting(Class<T> port, T stored) {
         return port.cast(
                 Proxy.newProxyInstance(
                         port.getClassLoader(),
@@ -141,14 +145,13 @@ class ManyAccountsTest {
     }
 
     @AfterAll
-    static void stop() {
+    void stop() {
         node.close();
         store.close();
     }
 
     /** All pages, each of which may read about this many rows: the node also checks quotas. */
-    private static <R extends Record> List<R> pages(
-            Operation<R> first, Services on, int mostReads) {
+    private <R extends Record> List<R> pages(Operation<R> first, Services on, int mostReads) {
         List<R> pages = new ArrayList<>();
         Pages.forEach(
                 first,
@@ -162,26 +165,26 @@ class ManyAccountsTest {
         return pages;
     }
 
-    private static List<String> names(List<ListAccounts.Page> pages) {
+    private List<String> names(List<ListAccounts.Page> pages) {
         return pages.stream()
                 .flatMap(it -> it.accounts().stream())
                 .map(it -> it.account().value())
                 .toList();
     }
 
-    private static List<String> expected(Predicate<DirectoryEntry> filter) {
-        return IntStream.range(0, ACCOUNTS)
-                .mapToObj(ManyAccountsTest::entry)
+    private List<String> expected(Predicate<DirectoryEntry> filter) {
+        return IntStream.range(0, accounts())
+                .mapToObj(this::entry)
                 .filter(filter)
                 .map(it -> it.login().value())
                 .toList();
     }
 
-    private static List<String> in(DomainName domain) {
+    private List<String> in(DomainName domain) {
         return expected(it -> it.login().value().endsWith("@" + domain));
     }
 
-    private static ListAccounts list(
+    private ListAccounts list(
             Optional<DomainName> domain,
             boolean disabled,
             boolean reading,
@@ -200,7 +203,7 @@ class ManyAccountsTest {
     }
 
     /** Before all tests, as the index is built only once: here by an administrator's first list. */
-    private static void assertReadsTheDirectoryUntilThereIsAnIndex() {
+    private void assertReadsTheDirectoryUntilThereIsAnIndex() {
         assertEquals(in(SMALL), names(pages(ListAccounts.of(Optional.of(SMALL)), operator, SCAN)));
         assertFalse(operator.get(HostedDomains.class).index().isComplete());
         List<ListAccounts.Page> pages =
@@ -297,7 +300,7 @@ class ManyAccountsTest {
         }
     }
 
-    private static List<String> find(String text, Services on, int mostReads) {
+    private List<String> find(String text, Services on, int mostReads) {
         return pages(
                         new FindAccounts(
                                 text, Optional.empty(), Optional.empty(), Optional.empty()),
@@ -311,7 +314,8 @@ class ManyAccountsTest {
 
     @Test
     void findsAWholeNameAtOnceAndAPartInBoundedCalls() {
-        LoginName last = entry(ACCOUNTS - 1).login();
+        LoginName last = entry(accounts() - 1).login();
+        String ofSmall = in(SMALL).getLast();
         var whole =
                 new FindAccounts(
                         last.value(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -320,8 +324,7 @@ class ManyAccountsTest {
                 whole.run(operator).accounts());
         assertEquals(List.of(last.value()), find(last.value(), operator, SCAN));
         assertEquals(
-                List.of("user098001@small.example"),
-                find("09800", node.administratorOf(SMALL), 200));
+                List.of(ofSmall), find(ofSmall.substring(2, 12), node.administratorOf(SMALL), 200));
         assertEquals(List.of(), find(last.value(), node.administratorOf(SMALL), 200));
     }
 }

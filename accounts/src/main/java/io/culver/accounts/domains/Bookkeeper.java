@@ -117,24 +117,28 @@ final class Bookkeeper {
         throw AccountLimit.DOMAIN_BUSY.refusal();
     }
 
-    /** Settles the reservations of nodes that have died. Returns the ledger before that. */
+    /** Settles the reservations of nodes that have died. Returns the ledger afterwards. */
     Optional<Ledger> settleAbandoned(DomainName domain) {
         Optional<Ledger> found = rows.find(domain).map(DomainRows.Stored::ledger);
-        found.ifPresent(ledger -> {
-            List<Reservation> old =
-                    ledger.reservations().stream()
-                            .filter(it ->
-                                    Duration.between(it.since(), clock.instant())
-                                                    .abs()
-                                                    .compareTo(DomainLimits.ABANDONED)
-                                            >= 0)
-                            .toList();
-            if (!old.isEmpty()) {
-                var _ = settle(domain, new Reserved(ledger.count(), old));
-                quotas.announceIfUsed();
-            }
-        });
-        return found;
+        List<Reservation> old =
+                found.stream()
+                        .flatMap(it -> it.reservations().stream())
+                        .filter(this::isAbandoned)
+                        .toList();
+        if (old.isEmpty()) {
+            return found;
+        }
+        var _ = settle(domain, new Reserved(found.orElseThrow().count(), old));
+        quotas.announceIfUsed();
+        return rows.find(domain).map(DomainRows.Stored::ledger);
+    }
+
+    /** Also one from the future, as a clock was wrong. */
+    private boolean isAbandoned(Reservation reservation) {
+        return Duration.between(reservation.since(), clock.instant())
+                        .abs()
+                        .compareTo(DomainLimits.ABANDONED)
+                >= 0;
     }
 
     private record Reserved(long count, List<Reservation> reservations) {}

@@ -8,6 +8,8 @@ import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
 import io.culver.model.AclIdentifier;
@@ -15,7 +17,11 @@ import io.culver.model.DataSize;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
+import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +49,21 @@ class NewAccountTest {
     void hasTheUsualMailboxes() {
         AccountId ada = accounts.findOrAdd(ADA).account();
         assertEquals(6, node.owner(ada).current().mailboxes().size());
+    }
+
+    @Test
+    void hasItsQuotaSettingsInLogAndCheckpointAlsoWhenItIsClosed() {
+        AccountId ada = accounts.findOrAdd(ADA).account();
+        Map<QuotaResource, QuotaSetting> settings =
+                Map.of(QuotaResource.STORAGE, new QuotaSetting.AtMost(7));
+        var _ = node.owner(ada).execute(rig.newOp(), new Request.SetQuota(settings));
+        assertEquals(settings, rig.mail(node).quotaSettings(ada));
+        for (int i = 0; i < CheckpointLimits.TAIL_ENTRIES; i++) {
+            var _ = rig.create(node.owner(ada), "mailbox " + i);
+        }
+        Eventually.eventually(() -> rig.log().head(ada).orElseThrow().checkpoint().isPresent());
+        node.close(ada);
+        assertEquals(settings, rig.mail(node).quotaSettings(ada));
     }
 
     /** Earlier versions accepted such names. */

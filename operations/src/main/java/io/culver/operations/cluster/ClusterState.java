@@ -9,7 +9,7 @@ import java.util.Optional;
  * The cluster as one mailbox node sees it. All lists are in the order of their names.
  *
  * @param oneProcess whether all roles are in one process, which is then the only node of each kind
- * @param frontEnds those of IMAP that are connected to this node, as all are to each
+ * @param frontEnds those of IMAP; each connects to all nodes at its first login
  * @param bucket absent if none is configured
  * @param tasks absent if the store does not respond
  */

@@ -3,6 +3,8 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
 import io.culver.operations.cluster.ClusterState;
 import io.culver.operations.cluster.ShowCluster;
 import io.culver.operations.grpc.OperationsClient;
@@ -10,6 +12,7 @@ import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.config.Settings;
 import io.culver.storage.StoreLayout;
 import io.culver.testkit.Eventually;
+import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,14 +49,23 @@ class ClusterStatusTest {
             var client = new OperationsClient(node.administration().orElseThrow().channel());
             Supplier<ClusterState> state = () -> client.run(new ShowCluster());
             try (var _ = start(processes, ProcessRole.MAILBOX, second);
-                    var _ = start(processes, ProcessRole.FRONTEND_IMAP, second)) {
+                    CulverServer imap = start(processes, ProcessRole.FRONTEND_IMAP, second);
+                    var user =
+                            ImapClient.connect(
+                                    imap.frontend().orElseThrow().address().orElseThrow())) {
+                var _ =
+                        node.administration()
+                                .orElseThrow()
+                                .addAccount(new LoginName("ada"), Secret.of("secret"));
+                var _ = user.read();
+                user.login("ada", "secret").orThrow();
                 Eventually.eventually(
                         () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, up)));
                 Eventually.eventually(() ->
                         state.get().frontEnds().stream()
                                 .map(ClusterState.FrontEnd::sessions)
                                 .toList()
-                                .equals(List.of(Optional.of(0L))));
+                                .equals(List.of(Optional.of(1L))));
             }
             Eventually.eventually(
                     () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, down)));
@@ -78,7 +90,10 @@ class ClusterStatusTest {
         all.put("culver.imap.port", 0);
         all.put("culver.imap.insecure-plaintext-login", true);
         all.put("culver.mailbox.port", port);
-        all.put("culver.mailbox.target", "127.0.0.1:" + first + ",127.0.0.1:" + second);
+        // Each node has a store of its own, so the front end uses only the first.
+        all.put(
+                "culver.mailbox.target",
+                "127.0.0.1:" + first + (role == ProcessRole.MAILBOX ? ",127.0.0.1:" + second : ""));
         all.put("culver.mailbox.join-time", "0s");
         all.put("culver.mailbox.handover-time", "0s");
         all.put("culver.search.target", "127.0.0.1:" + search);

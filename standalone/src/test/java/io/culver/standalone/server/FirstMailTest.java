@@ -2,18 +2,23 @@ package io.culver.standalone.server;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
 import com.unboundid.ldap.sdk.LDAPException;
 import com.unboundid.ldif.LDIFException;
+import io.culver.model.DomainName;
+import io.culver.operations.account.QuotaAmount;
+import io.culver.operations.domain.AddDomain;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +66,43 @@ class FirstMailTest {
                 imap.command("SELECT INBOX").orThrow();
                 imap.command("FETCH 1 FLAGS").orThrow();
             }
+        }
+    }
+
+    @Test
+    void waitsWhileTheDomainIsFull() throws Exception {
+        try (InMemoryDirectoryServer directory = directory();
+                CulverServer server = CulverServer.start(settings(directory));
+                var lmtp = new LmtpClient(server.lmtp().orElseThrow().address());
+                var imap =
+                        ImapClient.connect(
+                                server.frontend().orElseThrow().address().orElseThrow())) {
+            var _ =
+                    server.administration()
+                            .orElseThrow()
+                            .run(
+                                    new AddDomain(
+                                            new DomainName("example.org"),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.empty(),
+                                            Optional.of(new QuotaAmount("1")),
+                                            Optional.empty()));
+            lmtp.greet();
+            lmtp.play(
+                    """
+                    C: MAIL FROM:<ann@example.net>
+                    S: 250
+                    C: RCPT TO:<grace@example.org>
+                    S: 250
+                    C: RCPT TO:<ada@example.org>
+                    S: 451
+                    """);
+            var _ = imap.read();
+            assertTrue(
+                    imap.login("ada", "secret").status().startsWith("NO [AUTHENTICATIONFAILED]"));
+            imap.login("grace", "secret").orThrow();
         }
     }
 
