@@ -1,4 +1,10 @@
-/** Lists the retained past of an account, and restores mail from it. */
+/**
+ * Lists the retained past of an account, and restores mail from it.
+ *
+ * <p>{@link io.culver.mailbox.history.MailVisitor}s read the past, each for one call. What is to
+ * come back becomes a {@link io.culver.mailbox.history.RecoveryPlan}, which is counted for a
+ * preview, or carried out.
+ */
 @NullMarked
 package io.culver.mailbox.history;
 

@@ -13,6 +13,7 @@ import io.culver.mailbox.history.MissingMail;
 import io.culver.mailbox.history.RecoveryRun;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.model.AccountId;
+import io.culver.model.DataSize;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
@@ -41,7 +42,7 @@ final class PastRig {
 
     final ManualClock clock = new ManualClock();
     final OwnerRig rig = new OwnerRig(5).with(clock);
-    final AccountOwners node = rig.node();
+    final AccountOwners node = rig.node(DataSize.ofMebibytes(256));
     final RestoreMail restore = rig.pastMail(node);
     final Groups groups = new Groups(rig.store().accounts());
     final MissingMail missing = new MissingMail(node, groups, restore);
