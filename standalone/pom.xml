@@ -13,7 +13,8 @@
 
   <properties>
     <!-- Javac would warn that no processor claims the annotations of JUnit and JSpecify. -->
-    <culver.lint>all,-path,-processing</culver.lint>
+    <!-- Classes of Micronaut have annotations of JetBrains, which it does not depend on. -->
+    <culver.lint>all,-path,-processing,-classfile</culver.lint>
   </properties>
 
   <dependencies>
