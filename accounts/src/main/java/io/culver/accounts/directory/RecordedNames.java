@@ -197,7 +197,7 @@ public final class RecordedNames {
     private void update(AccountId account, UnaryOperator<Optional<PastNames>> change) {
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
             Optional<Row> row = row(account);
-            Optional<PastNames> before = row.map(it -> PastNamesCodec.decode(it.value()));
+            Optional<PastNames> before = row.flatMap(RecordedNames::read);
             Optional<PastNames> after = change.apply(before);
             if (after.equals(before)) {
                 return;
@@ -214,7 +214,21 @@ public final class RecordedNames {
     }
 
     private Optional<PastNames> stored(AccountId account) {
-        return row(account).map(it -> PastNamesCodec.decode(it.value()));
+        return row(account).flatMap(RecordedNames::read);
+    }
+
+    /** A damaged record counts as none, so that the account still accepts changes. */
+    private static Optional<PastNames> read(Row row) {
+        try {
+            return Optional.of(PastNamesCodec.decode(row.value()));
+        } catch (MailException damage) {
+            log.atWarn()
+                    .addKeyValue("account", row.name())
+                    .addKeyValue("reason", damage.getMessage())
+                    .log(
+                            "Recorded name is unreadable; add a receiver for its domain to record it again");
+            return Optional.empty();
+        }
     }
 
     private Optional<Row> row(AccountId account) {

@@ -9,6 +9,7 @@ import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.grpc.Context;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -195,8 +196,9 @@ final class EventStream {
         if (feeds.getFirst().isRemoved()) {
             throw new MailException(MailError.CANNOT, "The receiver was removed");
         }
-        if (System.nanoTime() - lastLine >= EventLimits.HEARTBEAT.toNanos()) {
-            send(Optional.empty());
+        if (Context.current().isCancelled()
+                || System.nanoTime() - lastLine >= EventLimits.HEARTBEAT.toNanos()) {
+            send(Optional.empty()); // fails if the client has left
         }
     }
 

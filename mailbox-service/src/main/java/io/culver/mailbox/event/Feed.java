@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,6 +53,7 @@ final class Feed {
     /** Absent if the receiver has no address. */
     private final Optional<Senders> senders;
 
+    private final Semaphore streams = new Semaphore(EventLimits.STREAMS);
     private volatile boolean isRemoved;
 
     Feed(
@@ -95,6 +97,21 @@ final class Feed {
         return kinds.stream()
                 .anyMatch(it ->
                         (it == EventKind.ALARM) == isOfAlarms && receiver.kinds().contains(it));
+    }
+
+    /** Runs a stream. Fails with {@code LIMIT} if too many are open. */
+    void streaming(Runnable stream) {
+        if (!streams.tryAcquire()) {
+            throw new MailException(
+                    MailError.LIMIT,
+                    "The receiver has %d open streams already; it needs only one"
+                            .formatted(EventLimits.STREAMS));
+        }
+        try {
+            stream.run();
+        } finally {
+            streams.release();
+        }
     }
 
     /** Returns what ends the notifications. */

@@ -124,7 +124,7 @@ public final class Receivers {
     public boolean remove(EventReceiver.Name name) {
         Optional<EventReceiver> found = stored.find(name);
         if (found.isEmpty()) {
-            return false;
+            return stored.deleteUnreadable(name);
         }
         stored.markRemoved(found.get());
         awaitNotice();
@@ -168,8 +168,10 @@ public final class Receivers {
      * @param out takes each batch, and nothing as a sign of life
      */
     public void follow(EventReceiver.Name name, Consumer<Optional<EventBatch>> out) {
-        var stream = new EventStream(fetchedBy(name), out, feeds::isLeaving);
-        Step.pause(0, stream::run); // it takes a place only while it reads a log
+        List<Feed> fetched = fetchedBy(name);
+        var stream = new EventStream(fetched, out, feeds::isLeaving);
+        // It takes a place among the node's work only while it reads a log.
+        fetched.getFirst().streaming(() -> Step.pause(0, stream::run));
     }
 
     /** Records that a receiver has handled events. Receipts may be repeated, and in any order. */

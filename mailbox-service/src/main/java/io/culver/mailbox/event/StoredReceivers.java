@@ -5,25 +5,49 @@ import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.event.codec.ReceiverCodec;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.mailbox.limits.EventLimits;
+import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The receivers and their last errors, in the registry. */
 record StoredReceivers(Registry registry) {
+    private static final Logger log = LoggerFactory.getLogger(StoredReceivers.class);
     private static final String RECEIVERS = "receiver";
     private static final String ERRORS = "receiver-error";
 
     /** In the order of their names. Two that were added at once can exceed the bound. */
     List<EventReceiver> all() {
         return registry.list(RECEIVERS, "", 2 * EventLimits.RECEIVERS).stream()
-                .map(it -> ReceiverCodec.receiver(it.value()))
+                .flatMap(it -> read(it).stream())
                 .toList();
     }
 
-    Optional<EventReceiver> find(EventReceiver.Name name) {
+    /** A damaged row must not stop the commits of all accounts. */
+    private static Optional<EventReceiver> read(Row row) {
+        try {
+            return Optional.of(ReceiverCodec.receiver(row.value()));
+        } catch (MailException damage) {
+            log.atWarn()
+                    .addKeyValue("receiver", row.name())
+                    .addKeyValue("reason", damage.getMessage())
+                    .log("Receiver is unreadable and gets no events; remove it and add it again");
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether the name had such a row. */
+    boolean deleteUnreadable(EventReceiver.Name name) {
         return registry.find(RECEIVERS, name.toString())
-                .map(it -> ReceiverCodec.receiver(it.value()));
+                .filter(it -> read(it).isEmpty())
+                .map(registry::delete)
+                .orElse(false);
+    }
+
+    Optional<EventReceiver> find(EventReceiver.Name name) {
+        return registry.find(RECEIVERS, name.toString()).flatMap(StoredReceivers::read);
     }
 
     /** Returns false if its name is taken. */

@@ -51,6 +51,9 @@ public final class EventLimits {
     /** Time between two searches of the directory for accounts whose name was not recorded. */
     public static final Duration BETWEEN_REPAIRS = Duration.ofMinutes(10);
 
+    /** Open streams of one receiver on a node. It needs one, and each costs listings. */
+    public static final int STREAMS = 4;
+
     /** Time between two listings of a stream, which find the changes of other nodes. */
     public static final Duration STREAM_LISTINGS = Duration.ofSeconds(5);
 

@@ -2,6 +2,7 @@ package io.culver.operations.event;
 
 import static io.culver.operations.event.EventNode.subjects;
 import static io.culver.operations.event.EventNode.told;
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,9 +17,11 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.testkit.ManualClock;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -133,6 +136,32 @@ class FollowEventsTest {
         try (var _ = new Follower(node, "panel", "")) {
             node.awaitNoBacklog("panel", "");
         }
+    }
+
+    @Test
+    void aReceiverHasOnlySoManyStreams() throws Exception {
+        List<Follower> open = new ArrayList<>();
+        for (int i = 0; i < EventLimits.STREAMS; i++) {
+            open.add(new Follower(node, "panel", ""));
+        }
+        var further = new FollowEvents(new ReceiverName("panel"), Optional.empty());
+        Callable<MailError> attempt =
+                () ->
+                        assertThrows(
+                                        MailException.class,
+                                        () ->
+                                                further.run(
+                                                        node.services,
+                                                        _ -> {
+                                                            throw new MailException(
+                                                                    MailError.UNAVAILABLE,
+                                                                    "It has begun");
+                                                        }))
+                                .error();
+
+        assertEquals(MailError.LIMIT, attempt.call());
+        open.forEach(Follower::close);
+        eventually(() -> attempt.call() == MailError.UNAVAILABLE);
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.culver.mailbox.event.Receivers;
 import io.culver.mailbox.event.domain.EventKind;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.mailbox.limits.EventLimits;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SnapshotStore;
@@ -37,6 +38,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.Rights;
@@ -63,6 +65,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -407,6 +410,52 @@ class ReceiversTest {
 
         assertEquals(0, node.services.get(Receivers.class).waitingAccounts(removed));
         assertEquals(MailError.NO_SUCH_TARGET, refusal(() -> node.show("panel", "")));
+    }
+
+    @Test
+    void damagedRowsStopNoMail() {
+        node.addFetching("damaged", "");
+        node.addFetching("panel", "a.example");
+        Registry registry = store.accounts().registry();
+        String names =
+                "names/"
+                        + Math.floorMod(
+                                ada.value().getLeastSignificantBits(), DirectorySlice.COUNT);
+        for (Optional<Registry.Row> row :
+                List.of(
+                        registry.find("receiver", "damaged"),
+                        registry.find(names, ada.toString()))) {
+            assertTrue(registry.replace(row.orElseThrow(), Octets.wrap(new byte[9])));
+        }
+        clock.advance(EventLimits.NOTICE_TIME);
+
+        node.deliver(ada, "one");
+
+        assertTrue(
+                node.run(new RemoveReceiver(new ReceiverName("damaged"), Optional.empty()))
+                        .existed());
+        node.addFetching("damaged", "");
+        node.deliver(ada, "two");
+        assertEquals(1, node.show("panel", "a.example").waitingAccounts());
+    }
+
+    @Test
+    @Tag("proof")
+    void accountsThatFindNoRoomInMemoryAreListedLater() throws Exception {
+        int count = ReceiverLimits.WAITING_ACCOUNTS + 100;
+        var _ = node.addCalled("panel", "", server);
+        for (int i = 0; i < count; i++) {
+            node.deliver(node.add("user" + i), "one");
+        }
+        assertTrue(node.meters.get("culver_events_waiting_accounts").gauge().value() < count);
+
+        server.start();
+        eventually(() -> {
+            clock.advance(Duration.ofMillis(1));
+            return calls.size() == count;
+        });
+
+        assertEquals(count, received().stream().map(Event::account).distinct().count());
     }
 
     @Test
