@@ -36,7 +36,8 @@ public interface Continuation {
     }
 
     /**
-     * Whether another node may soon be continuing the task, so that this one must change nothing more.
+     * Whether another node may soon be continuing the task, so that this one must change nothing
+     * more.
      */
     default boolean hasLostClaim() {
         return false;

@@ -6,7 +6,8 @@ import java.util.List;
 
 /**
  * The progress and the result of an import. After an interruption, it counts from the beginning
- * again, and what was imported before counts as existing. Messages of a server are counted only in the result.
+ * again, and what was imported before counts as existing. Messages of a server are counted only in
+ * the result.
  *
  * @param octets of the imported messages
  * @param existing messages that were there already
