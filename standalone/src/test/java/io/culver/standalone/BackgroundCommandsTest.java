@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -26,6 +29,7 @@ class BackgroundCommandsTest {
     @TempDir private static Path folder;
     private static Path old;
     private static CulverServer source;
+    private static SelfSignedCertificate certificate;
 
     @TempDir private Path data;
     private CulverServer server;
@@ -37,7 +41,17 @@ class BackgroundCommandsTest {
     @BeforeAll
     static void fill() throws IOException {
         old = folder.resolve("old");
-        source = Commands.serve(old);
+        certificate = SelfSignedCertificate.in(folder, Instant.now());
+        source =
+                Commands.serve(
+                        old,
+                        Map.of(
+                                "culver.imap.tls-port",
+                                0,
+                                "culver.imap.certificate",
+                                certificate.certificate().toString(),
+                                "culver.imap.key",
+                                certificate.key().toString()));
         add(old, "there");
         try (ImapClient client = Commands.logIn(source, "there")) {
             KeepUidsFixture.fill(client, "Work", "Zoo");
@@ -170,6 +184,32 @@ class BackgroundCommandsTest {
                 culver(data, 0, "task", "show", done(data, "account", "open", "--all")));
         assertHasAllMail("here");
         assertEquals("", culver(data, 0, "account", "open", "--all"), "its password is gone");
+    }
+
+    @Test
+    void aTaskTrustsOnlyTheCertificatesThatItIsGiven() {
+        String from =
+                "--from=imap://127.0.0.1:"
+                        + source.frontend().orElseThrow().address().orElseThrow().getPort();
+        String password = "--password=" + Commands.PASSWORD;
+        String refused =
+                background(data, "import", from, "--user=there", "--account=here", password);
+        KeepUidsFixture.assertHas(
+                "reason: no secure connection", culver(data, 1, "task", "wait", refused));
+        String authority = "--authority=" + certificate.certificate();
+        done(data, "import", from, "--user=there", "--account=here", password, authority);
+        assertHasAllMail("here");
+        KeepUidsFixture.assertHas(
+                "19 were there already",
+                culver(
+                        data,
+                        0,
+                        "import",
+                        from,
+                        "--user=there",
+                        "--account=here",
+                        password,
+                        authority));
     }
 
     @Test

@@ -3,10 +3,15 @@ package io.culver.operations.task;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
 import io.culver.operations.api.Caller;
@@ -15,6 +20,7 @@ import io.culver.operations.api.OperationType;
 import io.culver.operations.api.RawJson;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.Surroundings;
 import io.culver.operations.transfer.ImportMail;
 import io.culver.operations.transfer.Imported;
 import io.culver.operations.transfer.MoveAccounts;
@@ -22,6 +28,8 @@ import io.culver.operations.transfer.PackAccount;
 import io.culver.operations.transfer.Problem;
 import io.culver.operations.transfer.UnpackAccount;
 import io.culver.operations.upkeep.VerifyAccounts;
+import io.culver.transfer.grpc.AccountMoves;
+import io.culver.transfer.grpc.RemoteService;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -151,6 +159,42 @@ class ImportTasksTest extends TaskFixture {
         assertEquals(
                 "letter.txt is no file of 'culver account pack'",
                 refuses(MailError.INVALID, () -> node.run(OPERATOR, new UnpackAccount(other))));
+    }
+
+    @Test
+    void aMoveThatIsInterruptedBeforeItsEndReleasesTheAccount() throws IOException {
+        TaskNode source =
+                node(
+                        "source",
+                        new ClientInterceptor() {
+                            @Override
+                            public <Q, R> ClientCall<Q, R> interceptCall(
+                                    MethodDescriptor<Q, R> method,
+                                    CallOptions options,
+                                    Channel next) {
+                                return new ForwardingClientCall.SimpleForwardingClientCall<>(
+                                        next.newCall(method, options)) {
+                                    @Override
+                                    public void sendMessage(Q message) {
+                                        super.sendMessage(message);
+                                        if (message.toString().contains("whole: true")) {
+                                            Thread.currentThread().interrupt();
+                                        }
+                                    }
+                                };
+                            }
+                        });
+        nodes.add(new TaskNode(MemoryStore.open(), clock, folder.resolve("target")));
+        AccountId id = source.user(ADA).account().orElseThrow();
+        var target = new RemoteService(nodes.getLast().on.get(Surroundings.class).own().get());
+        var moves =
+                new AccountMoves(new RemoteService(source.on.get(Surroundings.class).own().get()));
+
+        assertThrows(MailException.class, () -> moves.moveTo(target, ACCOUNT, _ -> {}));
+
+        assertTrue(Thread.interrupted());
+        assertTrue(source.on.get(AccountOwners.class).hold(id), "it accepted changes");
+        refuses(MailError.NO_SUCH_ACCOUNT, () -> target.findAccount(ACCOUNT));
     }
 
     private static Operation<?> fromServer(int port, String more) {

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -78,6 +79,20 @@ class RemoteConnectionTest {
         try (var server = new ScriptedServer("", Map.of("LOGIN", ""));
                 RemoteConnection _ = RemoteConnection.open(server.server(), login)) {
             assertEquals("LOGIN {7}michał {7}łódź", server.lastLogin());
+        }
+    }
+
+    @Test
+    void refusesAnAddressThatIsNotAllowed() throws IOException {
+        try (var server = new ScriptedServer("", Map.of("LOGIN", ""))) {
+            var checks = new AtomicInteger();
+            RemoteServer changing = server.server().within(_ -> checks.incrementAndGet() == 1);
+            // As a name that resolves to another address the second time.
+            assertThrows(
+                    ServerRefusedException.class,
+                    () -> RemoteConnection.open(changing, ScriptedServer.LOGIN));
+            assertThrows(ServerRefusedException.class, () -> new LineConnection(changing));
+            assertEquals("", server.lastLogin());
         }
     }
 
