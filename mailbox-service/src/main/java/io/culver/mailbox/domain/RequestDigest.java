@@ -42,10 +42,7 @@ public record RequestDigest(int value) {
             }
             case Request.RestoreSeen it ->
                     text.add("seen").add(it.mailbox()).add(it.uids()).add(it.isSeen() ? "+" : "-");
-            case Request.RestoreMessages it -> {
-                text.add("restore").add(it.mailbox()).add(it.planned().value());
-                it.messages().forEach(text::add);
-            }
+            case Request.RestoreMessages it -> text.add("restore").add(it);
             case Request.RemoveCopies it -> text.add("spare").add(it.mailbox()).add(it.uids());
             case Request.Expunge it -> text.add("expunge").add(it.mailbox()).add(it.uids());
             case Request.RemoveMessages it -> text.add("remove").add(it.mailbox()).add(it.uids());
@@ -120,6 +117,12 @@ public record RequestDigest(int value) {
                 case FlagChange.ReplacePermitted(var flags, var rights) ->
                         add("=" + rights).add(flags);
             };
+        }
+
+        Text add(Request.RestoreMessages request) {
+            add(request.mailbox()).add(request.planned().value());
+            request.messages().forEach(this::add);
+            return this;
         }
 
         Text add(NewMessage message) {
