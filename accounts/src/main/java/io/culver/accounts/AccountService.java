@@ -41,6 +41,7 @@ import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -73,7 +74,7 @@ public final class AccountService implements AutoCloseable {
     private final RevokedLogins revoked;
     private final LoginHistory logins;
     private final RecordedNames names;
-    private final List<Object> parts;
+    private final List<Object> parts = new ArrayList<>();
     private final List<BindableService> forNodes;
     private final List<BindableService> forOperators;
 
@@ -127,28 +128,9 @@ public final class AccountService implements AutoCloseable {
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, forms, identities, authenticator));
-        parts =
-                List.of(
-                        store,
-                        store.directory(),
-                        store.registry(),
-                        forms,
-                        domains,
-                        passwords,
-                        accounts,
-                        accounts.groups(),
-                        grants,
-                        revoked,
-                        node.sessions(),
-                        credentials,
-                        appPasswords,
-                        secondFactors,
-                        config.countries(),
-                        actingUsers,
-                        throttle,
-                        node.otherNodes(),
-                        authenticator,
-                        logins);
+        parts.addAll(List.of(forms, credentials, appPasswords, secondFactors, actingUsers));
+        parts.add(authenticator);
+        parts.addAll(List.of(config.countries(), node.sessions(), node.otherNodes()));
         forOperators =
                 List.of(
                         new SessionAdministrationGrpcService(
@@ -287,7 +269,22 @@ public final class AccountService implements AutoCloseable {
 
     /** The objects that operations work on. */
     public List<Object> parts() {
-        return parts;
+        var all =
+                new ArrayList<Object>(
+                        List.of(
+                                store,
+                                store.directory(),
+                                store.registry(),
+                                domains,
+                                passwords,
+                                accounts,
+                                accounts.groups(),
+                                grants,
+                                revoked,
+                                throttle,
+                                logins));
+        all.addAll(parts);
+        return all;
     }
 
     /** The gRPC services for front ends and other nodes. The caller checks who calls them. */

@@ -44,6 +44,7 @@ import io.culver.model.AccountId;
 import io.culver.proto.dialogue.DialogueRules;
 import io.culver.proto.routing.Nodes;
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.trace.Tracer;
@@ -166,13 +167,15 @@ public final class MailboxService implements AutoCloseable {
                 nodes ->
                         new SearchAdministrationGrpcService(
                                 accounts.accounts(), owners, nodes, streaming);
-        var checks =
-                List.of(
-                        new WorkInterceptor(workload),
-                        new MisroutedCalls(peers, meters),
-                        new OriginInterceptor(accounts.grants()),
-                        new GrantCheck(accounts.grants(), clock, meters));
-        services = new GuardedServices(forNodes, forOperators, checks, meters);
+        services = new GuardedServices(forNodes, forOperators, checks(node, workload), meters);
+    }
+
+    private List<ServerInterceptor> checks(NodeEnvironment node, Workload workload) {
+        return List.of(
+                new WorkInterceptor(workload),
+                new MisroutedCalls(node.peers(), node.meters()),
+                new OriginInterceptor(accounts.grants()),
+                new GrantCheck(accounts.grants(), node.clock(), node.meters()));
     }
 
     private AccountOwners owners(NodeEnvironment node, OwnerMetrics metrics) {

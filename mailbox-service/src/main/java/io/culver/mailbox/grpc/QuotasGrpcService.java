@@ -24,7 +24,7 @@ public final class QuotasGrpcService extends QuotasGrpc.QuotasImplBase {
     @Override
     public void hasRoom(HasRoomRequest request, StreamObserver<HasRoomResponse> response) {
         AccountId account = IdCodec.accountId(request.getAccountId());
-        Quota quota = owners.owner(account).outlinedQuota();
+        Quota quota = owners.owner(account).quota();
         boolean hasRoom =
                 fits(quota, QuotaResource.MESSAGE, 1)
                         && fits(quota, QuotaResource.STORAGE, Math.max(1, request.getOctets()));

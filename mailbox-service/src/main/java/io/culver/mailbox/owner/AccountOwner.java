@@ -136,9 +136,7 @@ public final class AccountOwner {
         return execute(Attempt.first(op), request);
     }
 
-    /**
-     * Executes a request of the account's own user. See {@link #execute(Attempt, Actor, Request)}.
-     */
+    /** As {@link #execute(Attempt, Actor, Request)}, for the account's own user. */
     public Answer execute(Attempt attempt, Request request) {
         return execute(attempt, new Actor.Owner(), request);
     }
@@ -232,11 +230,6 @@ public final class AccountOwner {
 
     /** Usage and limits, including all changes acknowledged before the call. */
     public Quota quota() {
-        return current().quota(environment.standardQuota(account));
-    }
-
-    /** As {@link #quota}, from the outline if the account is not loaded. */
-    public Quota outlinedQuota() {
         return currentOutline().quota(environment.standardQuota(account));
     }
 

@@ -156,7 +156,7 @@ public final class AccountOwners implements AutoCloseable {
      * not in memory, it does not stay there.
      */
     public Quota currentQuota(AccountId account) {
-        return owners.find(account).orElseGet(() -> newOwner(account)).outlinedQuota();
+        return owners.find(account).orElseGet(() -> newOwner(account)).quota();
     }
 
     private Quota storedQuota(AccountId account) {

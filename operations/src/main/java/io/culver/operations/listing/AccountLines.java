@@ -23,6 +23,28 @@ final class AccountLines {
 
     /** A line of titles, and one for each account. */
     static List<String> table(List<ListedAccount> accounts, boolean hasIds, boolean hasUsage) {
+        List<Column> columns = columns(hasIds, hasUsage);
+        StringBuilder widths = new StringBuilder();
+        for (Column column : columns.subList(0, columns.size() - 1)) {
+            int width =
+                    accounts.stream()
+                            .mapToInt(it -> column.text.apply(it).length())
+                            .reduce(column.title.length(), Math::max);
+            widths.append("%-").append(width + 2).append('s');
+        }
+        String format = widths + "%s";
+        return Stream.concat(
+                        Stream.<Object[]>of(columns.stream().map(Column::title).toArray()),
+                        accounts.stream()
+                                .map(it ->
+                                        columns.stream()
+                                                .map(column -> column.text.apply(it))
+                                                .toArray()))
+                .map(cells -> format.formatted(cells).stripTrailing())
+                .toList();
+    }
+
+    private static List<Column> columns(boolean hasIds, boolean hasUsage) {
         List<Column> columns = new ArrayList<>();
         if (hasIds) {
             columns.add(new Column("ID", ListedAccount::id));
@@ -65,24 +87,7 @@ final class AccountLines {
                                 it.aliases().stream()
                                         .map(LoginName::value)
                                         .collect(Collectors.joining(" "))));
-        StringBuilder widths = new StringBuilder();
-        for (Column column : columns.subList(0, columns.size() - 1)) {
-            int width =
-                    accounts.stream()
-                            .mapToInt(it -> column.text.apply(it).length())
-                            .reduce(column.title.length(), Math::max);
-            widths.append("%-").append(width + 2).append('s');
-        }
-        String format = widths + "%s";
-        return Stream.concat(
-                        Stream.<Object[]>of(columns.stream().map(Column::title).toArray()),
-                        accounts.stream()
-                                .map(it ->
-                                        columns.stream()
-                                                .map(column -> column.text.apply(it))
-                                                .toArray()))
-                .map(cells -> format.formatted(cells).stripTrailing())
-                .toList();
+        return columns;
     }
 
     private static String state(ListedAccount account) {
