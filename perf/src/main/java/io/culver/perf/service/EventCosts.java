@@ -1,6 +1,5 @@
 package io.culver.perf.service;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Registry;
@@ -31,6 +30,7 @@ import io.culver.testkit.CountedCalls;
 import io.culver.testkit.net.WebhookServer;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -151,9 +151,13 @@ final class EventCosts {
             }
             append(receiver, ACCOUNTS); // meanwhile the first listing of positions ends
             var _ = counted.take();
-            long before = processorNanos();
+            Map<Long, Long> before = processorNanos();
             append(receiver, commits);
-            var cost = new Cost(processorNanos() - before, counted.take());
+            long nanos =
+                    processorNanos().entrySet().stream()
+                            .mapToLong(it -> it.getValue() - before.getOrDefault(it.getKey(), 0L))
+                            .sum();
+            var cost = new Cost(nanos, counted.take());
             var _ = new RemoveReceiver(NAME, Optional.empty()).run(services);
             return cost;
         }
@@ -168,16 +172,18 @@ final class EventCosts {
         }
     }
 
-    /** Of the whole process, without the threads of the receiver. */
-    private static long processorNanos() {
+    /**
+     * By thread, without those of the receiver. The compilers and the collector are left out, too:
+     * they would hide the difference.
+     */
+    private static Map<Long, Long> processorNanos() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-        long receivers =
-                Stream.of(threads.dumpAllThreads(false, false, 0))
-                        .filter(it -> it.getThreadName().startsWith("HTTP-"))
-                        .mapToLong(it -> Math.max(0, threads.getThreadCpuTime(it.getThreadId())))
-                        .sum();
-        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime()
-                - receivers;
+        return Stream.of(threads.dumpAllThreads(false, false, 0))
+                .filter(it -> !it.getThreadName().startsWith("HTTP-"))
+                .collect(
+                        Collectors.toMap(
+                                ThreadInfo::getThreadId,
+                                it -> Math.max(0, threads.getThreadCpuTime(it.getThreadId()))));
     }
 
     private static Store counting(Store store, CountedCalls counted) {
