@@ -68,27 +68,31 @@ class EventCommandTest {
                     run(0, "receiver", "show", "panel", "--domain", "example.org", data)
                             .equals(List.of(line, "accounts with waiting events: 0")));
 
-            refuses(
-                    "calls to its address",
-                    "event",
-                    "follow",
-                    "panel",
-                    "--domain",
-                    "example.org",
-                    data);
-            refuses("not a receipt", "event", "confirm", "panel", "17", data);
-            refuses(
-                    "private network",
-                    "receiver",
-                    "add",
-                    "other",
-                    "--address",
-                    "https://127.0.0.2/",
-                    data);
-            refuses("no such receiver", "receiver", "remove", "panel", data);
+            refusesWrongCommands(data);
             assertEquals(
                     List.of("removed panel"),
                     run(0, "receiver", "remove", "panel", "--domain", "example.org", data));
         }
+    }
+
+    private static void refusesWrongCommands(String data) {
+        refuses(
+                "calls to its address",
+                "event",
+                "follow",
+                "panel",
+                "--domain",
+                "example.org",
+                data);
+        refuses("not a receipt", "event", "confirm", "panel", "17", data);
+        refuses(
+                "private network",
+                "receiver",
+                "add",
+                "other",
+                "--address",
+                "https://127.0.0.2/",
+                data);
+        refuses("no such receiver", "receiver", "remove", "panel", data);
     }
 }
