@@ -27,6 +27,7 @@ import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.storage.v1.CheckpointProto;
 import io.culver.proto.storage.v1.CredentialProto;
+import io.culver.proto.storage.v1.DomainProto;
 import io.culver.proto.storage.v1.EntryProto;
 import io.culver.proto.storage.v1.IndexProto;
 import io.culver.proto.storage.v1.LoginsProto;
@@ -76,6 +77,7 @@ class ContractTest {
                     PastLogins.getDescriptor().getFile(),
                     QueryRequest.getDescriptor().getFile(),
                     CheckpointProto.getDescriptor(),
+                    DomainProto.getDescriptor(),
                     EntryProto.getDescriptor(),
                     IndexProto.getDescriptor(),
                     CredentialProto.getDescriptor(),

@@ -478,6 +478,7 @@ class OldMailTest {
         try (BucketServer server =
                 serve(Map.of("access-key", "", "access-key-file", file.toString()))) {
             server.refuses("rejects the credentials", "objects status");
+            assertTrue(server.run("cluster status").toString().contains(": paused: "));
             Files.writeString(file, S3Server.ACCESS_KEY + "\n");
             server.run("objects status");
         }
