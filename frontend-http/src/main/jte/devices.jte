@@ -37,7 +37,7 @@
                     @endif
                     <div class="details">
                         <span>${t.name(it.last())}</span><span>${sentences.place(it.address(), it.country())}</span>
-                        @if(!it.program().isEmpty())<span>${t.name(it.program())}</span>@endif
+                        @if(!it.program().isEmpty())<span>${sentences.program(it.program())}</span>@endif
                         @if(it.failure().isPresent())<span lang="en">${t.name(it.failure().get())}</span>@endif
                     </div>
                 </li>

@@ -30,7 +30,7 @@
             </div>
             <p class="details mt-2">${t.text("task.continues")}</p>
             @if(!v.caller().get().readOnly() || v.isOwn())
-                @template.part.button(v, v.link("/tasks/cancel", "task", task.task()), "task.cancel")
+                @template.part.button(v, v.link("/tasks/cancel", "task", task.task()), "page.cancel")
             @endif
         </div>
     @elseif(failure != null)

@@ -8,5 +8,5 @@
 !{var t = v.words();}
 <%-- A change that needs no input. about: tells screen readers which of several buttons this is. --%>
 <form method="post" action="${action}">
-    <button class="btn btn-sm btn-${kind}">${t.text(label)}@template.part.about(v, about)</button>
+    <button class="btn btn-sm btn-${kind}">${t.text(label)}@if(about != null)@template.part.about(v, about)@endif</button>
 </form>

@@ -13,10 +13,10 @@
 !{var t = v.words();}
 !{var sentences = new Sentences(v.words());}
 <%-- One of the two may be null. --%>
-!{var program = logins != null ? logins.program() : changes.by().program().orElse("");}
+!{var program = sentences.programName(logins != null ? logins.program() : changes.by().program().orElse(""));}
 <li class="list-group-item entry">
     <div>
-        <span class="fw-semibold">${sentences.program(program)}</span>
+        <span class="fw-semibold">${t.name(program)}</span>
         <div class="details">
             @if(logins != null)
                 <span>${sentences.credential(logins.credential(), logins.appPassword())}</span>

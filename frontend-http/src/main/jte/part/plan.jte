@@ -30,7 +30,7 @@
         @if(isAllowed && !plan.mailboxes().isEmpty() && plan.shortages().isEmpty())
             <form method="post" action="${action}"><button class="btn btn-primary">${t.text(label)}</button></form>
         @endif
-        <a class="btn btn-outline-primary" href="${back}">${t.text("page.back")}</a>
+        <a class="btn btn-outline-primary" href="${back}">${t.text("page.cancel")}</a>
     </div>
 </section>
 @if(!plan.examples().isEmpty())

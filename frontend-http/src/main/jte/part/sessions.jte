@@ -16,7 +16,8 @@
                     <div class="details"><span>${t.name(it.address())}</span><span>${t.say("sessions.since", it.since())}</span></div>
                 </div>
                 @if(v.may(EndSessions.class))
-                    @template.part.button(v, v.action("/devices/end", "session", it.id()), "sessions.end", it.program())
+                    @template.part.button(v, v.action("/devices/end", "session", it.id()), "sessions.end",
+                        sentences.programName(it.program()))
                 @endif
             </li>
         @endfor

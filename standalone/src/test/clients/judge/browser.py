@@ -23,17 +23,16 @@ SWITCHES = [
 class Browser:
     """Calls a method of the object `session`, which the script creates in every page, and awaits its promise."""
 
-    def __init__(self, trial, script):
+    def __init__(self, trial, script, **capabilities):
         trial.start("chromedriver", "--port=0")
         port = trial.await_output(r"ChromeDriver was started successfully on port (\d+)")[1]
         self._url = f"http://localhost:{port}/session"
         switches = [*SWITCHES, f"user-data-dir={trial.scratch}/chromium"]
         if os.geteuid() == 0:
             switches.append("no-sandbox")  # required when run as root
-        wanted = {"alwaysMatch": {"goog:chromeOptions": {"args": switches}}}
+        wanted = {"alwaysMatch": {"goog:chromeOptions": {"args": switches}, **capabilities}}
         self._url += "/" + self._send("", {"capabilities": wanted})["sessionId"]
-        isolated = {"source": "(() => {" + script + "})()"}
-        self._send("/goog/cdp/execute", {"cmd": "Page.addScriptToEvaluateOnNewDocument", "params": isolated})
+        self.devtools("Page.addScriptToEvaluateOnNewDocument", source="(() => {" + script + "})()")
 
     def __getattr__(self, method):
         return lambda *arguments: self._send(
@@ -42,6 +41,10 @@ class Browser:
 
     def go(self, url):
         self._send("/url", {"url": url})
+
+    def devtools(self, command, **parameters):
+        """Sends a command of the Chrome DevTools Protocol."""
+        return self._send("/goog/cdp/execute", {"cmd": command, "params": parameters})
 
     def picture(self):
         """A screenshot as PNG."""

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
@@ -38,9 +39,9 @@ public final class CulverServer implements AutoCloseable {
     private final FrontendRoles frontends;
     private Optional<MissingNodes> missingNodes = Optional.empty();
 
-    private CulverServer(Settings settings) {
+    private CulverServer(Settings settings, Clock clock) {
         this.settings = settings;
-        this.process = new ProcessParts(settings);
+        this.process = new ProcessParts(settings, clock);
         this.closers = process.closers();
         this.management = process.management();
         this.mailbox = new MailboxRole(process);
@@ -54,7 +55,12 @@ public final class CulverServer implements AutoCloseable {
      * @throws ConfigurationException if a setting cannot be used; its text says what to do
      */
     public static CulverServer start(Settings settings) throws IOException {
-        CulverServer server = new CulverServer(settings);
+        return start(settings, Clock.systemUTC());
+    }
+
+    /** The same with another clock, so that tests can give accounts a past. */
+    public static CulverServer start(Settings settings, Clock clock) throws IOException {
+        CulverServer server = new CulverServer(settings, clock);
         try {
             server.start();
             return server;

@@ -19,14 +19,15 @@ final class ProcessParts {
     private final Settings settings;
     private final Closers closers = new Closers();
     private final SecureRandom random = new SecureRandom();
-    private final Clock clock = Clock.systemUTC();
+    private final Clock clock;
     private final MeterRegistry meters;
     private final Tracing tracing;
     private final Management management;
     private final Map<String, InetSocketAddress> listening = new LinkedHashMap<>();
 
-    ProcessParts(Settings settings) {
+    ProcessParts(Settings settings, Clock clock) {
         this.settings = settings;
+        this.clock = clock;
         this.meters = settings.context().getBean(MeterRegistry.class);
         this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
         this.management = new Management(settings);

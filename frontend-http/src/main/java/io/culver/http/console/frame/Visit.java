@@ -32,6 +32,7 @@ public final class Visit {
             TemplateEngine.createPrecompiled(null, ContentType.Html, Visit.class.getClassLoader());
 
     private final Request request;
+    private final Backend backend;
     private final OperationsClient client;
     private final Preferences preferences;
     private final Words words;
@@ -41,6 +42,7 @@ public final class Visit {
 
     public Visit(Request request, Backend backend, Instant now) {
         this.request = request;
+        this.backend = backend;
         this.client = backend.client(request, Cookie.LOGIN.in(request));
         this.preferences = Preferences.in(request);
         this.words = preferences.words(request, now);
@@ -119,6 +121,11 @@ public final class Visit {
 
     public <R extends Record> R run(Operation<R> operation) {
         return client.run(operation);
+    }
+
+    /** For logins: a token that has ended would fail the call. */
+    public <R extends Record> R runWithoutToken(Operation<R> operation) {
+        return backend.client(request, Optional.empty()).run(operation);
     }
 
     /** The account of a caller who is a user. */

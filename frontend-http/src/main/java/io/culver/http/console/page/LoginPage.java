@@ -80,10 +80,14 @@ public final class LoginPage {
     }
 
     private static Response begin(Visit visit, LogIn login) {
-        String token = TextForms.format(visit.run(login).token());
+        String token = TextForms.format(visit.runWithoutToken(login).token());
         endLogin(visit);
-        String next = visit.form().text("next").filter(OWN_PAGE.asMatchPredicate()).orElse("/");
-        return Cookie.LOGIN.set(token, visit.request(), Response.seeOther(next));
+        return Cookie.LOGIN.set(
+                token, visit.request(), Response.seeOther(next(visit.form().text("next"))));
+    }
+
+    static String next(Optional<String> wanted) {
+        return wanted.filter(OWN_PAGE.asMatchPredicate()).orElse("/");
     }
 
     private static Response logOut(Visit visit) {
@@ -100,7 +104,7 @@ public final class LoginPage {
     private static void endLogin(Visit visit) {
         if (visit.caller().isPresent()) {
             String token = Cookie.LOGIN.in(visit.request()).orElseThrow();
-            var _ = visit.run(new LogOut(Secret.of(token)));
+            var _ = visit.runWithoutToken(new LogOut(Secret.of(token)));
         }
     }
 }

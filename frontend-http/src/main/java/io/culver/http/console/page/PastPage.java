@@ -7,6 +7,7 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.operations.account.ShowAccount;
 import io.culver.operations.past.ComparePast;
 import io.culver.operations.past.ListMessages;
 import io.culver.operations.past.ListedMessage;
@@ -20,6 +21,8 @@ import java.util.Optional;
 
 /** Each folder now and at an earlier moment. */
 final class PastPage {
+    private static final Duration FIRST_AGE = Duration.ofHours(1);
+
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/past", PastPage::show)
@@ -38,10 +41,9 @@ final class PastPage {
 
     /** Or later, if the past is not kept that long. */
     private static Instant anHourAgo(Visit visit) {
-        Instant now = visit.words().now();
-        Instant wanted = now.minus(Duration.ofHours(1)).truncatedTo(ChronoUnit.MINUTES);
-        Instant earliest = visit.run(new ComparePast(visit.account(), now)).keptSince();
-        return wanted.isBefore(earliest) ? earliest : wanted;
+        Duration half = visit.run(new ShowAccount(visit.account())).retention().dividedBy(2);
+        Duration age = half.compareTo(FIRST_AGE) < 0 ? half : FIRST_AGE;
+        return visit.words().now().minus(age).truncatedTo(ChronoUnit.SECONDS);
     }
 
     private static Response lookInside(Visit visit) {

@@ -24,9 +24,18 @@ public record Sentences(Words words) {
         return by.guest() ? words.say("by.guest", device, name) : words.say("by.login", device);
     }
 
-    /** A program by the name that it has given, which may be empty. */
-    public Content program(String name) {
-        return name.isEmpty() ? words.say("by.unnamed-program") : words.name(name);
+    public Content program(String id) {
+        return words.name(programName(id));
+    }
+
+    /** Such as {@code Thunderbird 140.2, Linux} for what a program has said in ID. RFC 2971 §3.3 */
+    public String programName(String id) {
+        return id.isEmpty()
+                ? words.text("by.unnamed-program")
+                : id.replaceFirst("^name=", "")
+                        .replaceFirst(", vendor=.*?(?=, os(-version)?=|$)", "")
+                        .replaceAll(", (os-)?version=", " ")
+                        .replace(", os=", ", ");
     }
 
     public Content credential(String credential, Optional<String> appPassword) {

@@ -1,0 +1,105 @@
+package io.culver.http.console.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.http.console.frame.Failure;
+import io.culver.http.console.text.Language;
+import io.culver.http.console.text.Words;
+import io.culver.http.web.Request;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class PagePartsTest {
+    private static final String HEAD =
+            "--b\r\nContent-Disposition: form-data; name=\"file\"\r\n\r\n";
+    private static final String END = "\r\n--b--\r\n";
+
+    private static String uploaded(String body) throws IOException {
+        var request =
+                new Request(
+                        "POST",
+                        "/",
+                        Map.of(),
+                        Map.of("content-type", "multipart/form-data; boundary=b"),
+                        new ByteArrayInputStream(body.getBytes(StandardCharsets.UTF_8)),
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
+                        true);
+        return new String(Upload.content(request).readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    @Test
+    void anUploadIsItsFileAlone() throws IOException {
+        assertEquals("ä\r\n\r\n--\r\n", uploaded(HEAD + "ä\r\n\r\n--\r\n" + END));
+        assertThrows(Failure.Refusal.class, () -> uploaded(HEAD + END));
+        assertThrows(Failure.Refusal.class, () -> uploaded(HEAD + "cut off"));
+        assertThrows(Failure.Refusal.class, () -> uploaded(""));
+        assertEquals(
+                MailError.TOO_BIG,
+                assertThrows(
+                                MailException.class,
+                                () -> uploaded(HEAD + "a".repeat(Upload.MAX_OCTETS) + END))
+                        .error());
+    }
+
+    @Test
+    void aListingJoinsShortPagesUpToItsBound() {
+        Listing.Source<Integer> everyThird =
+                (after, _) -> {
+                    int next = Integer.parseInt(after.orElse("0")) + 1;
+                    return new Listing<>(
+                            next % 3 == 0 ? List.of(next) : List.of(),
+                            Optional.of(String.valueOf(next)));
+                };
+        assertEquals(
+                new Listing<>(List.of(3, 6), Optional.of("6")),
+                Listing.of(Optional.empty(), 2, everyThird));
+        assertEquals(
+                Optional.of(String.valueOf(Listing.MAX_CALLS)),
+                Listing.of(Optional.empty(), Listing.SIZE, everyThird).next());
+    }
+
+    @Test
+    void sizesInFieldsLoseNothing() {
+        assertEquals(
+                List.of("0", "1000", "1536M", "2048T"),
+                Stream.of(0L, 1000L, 3L << 29, 1L << 51).map(Amounts::size).toList());
+        assertEquals("20G", Amounts.parse("20 GiB").value());
+    }
+
+    @Test
+    void programsAreNamedAsPeopleNameThem() {
+        var sentences =
+                new Sentences(new Words(Language.ALL.getFirst(), ZoneOffset.UTC, Instant.EPOCH));
+        assertEquals(
+                "Mail 16.0, iOS 18.1",
+                sentences.programName(
+                        "name=Mail, version=16.0, vendor=Fruit, Inc., os=iOS, os-version=18.1"));
+        assertEquals("a program without a name", sentences.programName(""));
+    }
+
+    @Test
+    void aLoginLeadsOnlyToOwnPages() {
+        assertEquals("/past?account=a%40b", LoginPage.next(Optional.of("/past?account=a%40b")));
+        for (String other :
+                List.of(
+                        "//other.example",
+                        "/\\other.example",
+                        "https://other.example",
+                        "/past\r\nX: y")) {
+            assertEquals("/", LoginPage.next(Optional.of(other)));
+        }
+    }
+}

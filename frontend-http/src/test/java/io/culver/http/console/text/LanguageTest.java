@@ -1,0 +1,138 @@
+package io.culver.http.console.text;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.culver.http.console.page.AccountsPage;
+import io.culver.http.console.page.SharingPage;
+import io.culver.mailbox.history.Loss;
+import io.culver.mailbox.history.MessageStory;
+import io.culver.model.MailError;
+import io.culver.model.QuotaResource;
+import io.culver.model.login.AppPassword;
+import io.culver.model.login.LoginAlarm;
+import io.culver.operations.account.ShowAccount;
+import io.culver.operations.cluster.ClusterState;
+import io.culver.operations.past.ChangeAuthor;
+import io.culver.operations.past.HistoryChange;
+import io.culver.operations.sieve.Rule;
+import io.culver.operations.task.TaskState;
+import io.culver.storage.StoreLayout;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class LanguageTest {
+    private static final Language ENGLISH = Language.ALL.getFirst();
+    private static final Pattern VALUE = Pattern.compile("\\{[^}]*}");
+
+    /** The enums whose constants have texts, by the beginning of their keys. */
+    private static final Map<String, Class<? extends Enum<?>>> ENUMS =
+            Map.ofEntries(
+                    Map.entry("account.mail", ShowAccount.MailState.class),
+                    Map.entry("accounts.filter", AccountsPage.Filter.class),
+                    Map.entry("alarms", LoginAlarm.Kind.class),
+                    Map.entry("app-passwords.access", AppPassword.Access.class),
+                    Map.entry("by", ChangeAuthor.Kind.class),
+                    Map.entry("cluster.node", ClusterState.Readiness.class),
+                    Map.entry("cluster.store", StoreLayout.Kind.class),
+                    Map.entry("error", MailError.class),
+                    Map.entry("error.mail", ShowAccount.MailState.class),
+                    Map.entry("filters.field", Rule.Part.class),
+                    Map.entry("filters.match", Rule.Match.class),
+                    Map.entry("history", HistoryChange.Kind.class),
+                    Map.entry("history.flags", HistoryChange.FlagEdit.Mode.class),
+                    Map.entry("missing", Loss.Kind.class),
+                    Map.entry("recovery.shortage", QuotaResource.class),
+                    Map.entry("sharing.level", SharingPage.Level.class),
+                    Map.entry("story", MessageStory.Kind.class),
+                    Map.entry("task.state", TaskState.class));
+
+    private static Map<String, Set<String>> valuesByKey(Language language) {
+        Map<String, Set<String>> values = new TreeMap<>();
+        language.texts()
+                .forEach((key, text) ->
+                        values.put(
+                                key,
+                                VALUE.matcher(text)
+                                        .results()
+                                        .map(MatchResult::group)
+                                        .collect(Collectors.toSet())));
+        return values;
+    }
+
+    @Test
+    void allLanguagesHaveTheSameKeysAndValues() {
+        for (Language language : Language.ALL) {
+            assertEquals(valuesByKey(ENGLISH), valuesByKey(language), language.tag());
+        }
+    }
+
+    /** MessageFormat would drop it, and with it the values that follow. */
+    @Test
+    void onlyPatternsOfTimesHaveStraightApostrophes() {
+        for (Language language : Language.ALL) {
+            language.texts()
+                    .forEach((key, text) ->
+                            assertFalse(text.contains("'") && !key.startsWith("time."), key));
+        }
+    }
+
+    @Test
+    void eachConstantThatIsShownHasAText() {
+        Set<String> without = new TreeSet<>();
+        ENUMS.forEach((prefix, type) ->
+                Stream.of(type.getEnumConstants())
+                        .map(it -> Words.key(prefix, it))
+                        .filter(it -> !ENGLISH.has(it))
+                        .forEach(without::add));
+        assertEquals(Set.of("account.mail.open", "error.mail.open", "history.reserve"), without);
+    }
+
+    @Test
+    void eachKeyInTheSourcesHasAText() throws IOException {
+        Set<String> topics =
+                ENGLISH.texts().keySet().stream()
+                        .map(it -> it.replaceFirst("\\..*", ""))
+                        .collect(Collectors.toSet());
+        Pattern key = Pattern.compile("\"((?:" + String.join("|", topics) + ")(?:\\.[a-z-]+)+)\"");
+        List<String> named = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
+            for (Path file :
+                    files.filter(it -> it.toString().matches(".*(\\.jte|/console/.*\\.java)"))
+                            .toList()) {
+                key.matcher(Files.readString(file)).results().forEach(it -> named.add(it.group(1)));
+            }
+        }
+        assertFalse(named.isEmpty());
+        assertEquals(
+                List.of(),
+                named.stream()
+                        .filter(it ->
+                                !ENGLISH.has(it)
+                                        && !ENUMS.containsKey(it)
+                                        && !it.equals("import.refusal"))
+                        .toList());
+    }
+
+    @Test
+    void followsTheBrowser() {
+        assertEquals("de", Language.accepted("fr-CH, de-CH;q=0.8, en;q=0.5").tag());
+        assertEquals("en", Language.accepted("de;q=0.1, en-GB").tag());
+        assertEquals("en", Language.accepted("ja").tag());
+        assertEquals("en", Language.accepted("").tag());
+        assertEquals("en", Language.accepted("<de>;q=many").tag());
+        assertEquals("en", Language.accepted("-").tag());
+    }
+}

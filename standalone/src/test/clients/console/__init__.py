@@ -1,0 +1,1 @@
+"""The console in Chromium. ConsoleIT starts the server, gives its accounts a past, and runs this."""

@@ -1,0 +1,45 @@
+"""One browser goes through all steps. Each continues where the one before has ended."""
+
+import os
+import shutil
+
+from judge import Skip, Trial, same
+
+from . import bad_input, staff, users
+from .visitor import Visitor
+
+STEPS = [
+    users.bring_back_by_keyboard,
+    users.undo_a_phone,
+    users.look_into_the_past,
+    users.set_things_up,
+    users.choose_german_and_dark,
+    staff.support_without_consent,
+    users.change_credentials,
+    bad_input.no_room,
+    staff.support_after_a_lost_phone,
+    bad_input.being_moved,
+    bad_input.ended_in_another_tab,
+    bad_input.another_site,
+    bad_input.two_people_without_script,
+    staff.add_accounts,
+    staff.watch_long_work,
+    staff.administer,
+    bad_input.markup_of_a_user,
+    bad_input.markup_for_an_administrator,
+]
+
+with Trial("console") as trial:
+    for program in ("chromedriver", "thunderbird"):
+        if not shutil.which(program):
+            raise Skip(f"{program} is not installed")
+    you = Visitor(trial)
+    try:
+        for step in STEPS:
+            with trial.step(step.__name__.replace("_", " ")):
+                step(trial, you)
+        with trial.step("each page was checked, and each form sent"):
+            same([], sorted(set(os.environ["CONSOLE_ROUTES"].split(",")) - you.routes - set(you.sentForms())), "what was left out")
+    finally:
+        (trial.scratch / "last.png").write_bytes(you.picture())
+        you.close()

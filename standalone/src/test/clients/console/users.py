@@ -1,0 +1,156 @@
+"""What users do for themselves."""
+
+import os
+import re
+from dataclasses import asdict, replace
+
+from judge import Observer, true, wait_until
+from judge.thunderbird import Thunderbird, start_screen
+
+from .visitor import ENTER, PASSWORD, SECURE, TAB, equal, one_time_code
+
+ADA = "ada@example.org"
+
+
+def bring_back_by_keyboard(trial, you):
+    server = trial.server
+    start_screen(trial)
+    with Thunderbird(trial, "profile") as thunderbird:
+        thunderbird.signIn(asdict(server), server.certificate_text(), False)
+        wait_until(lambda: thunderbird.has("Invoices"), "the folders are listed")
+        thunderbird.open("Invoices")
+        you.go(SECURE + "/missing")
+        you.inspect("login")
+        you.fill(name=ADA, password=PASSWORD)
+        you.press("Log in")
+        you.reads("The name, the password or the code is wrong")
+        you.go(SECURE + "/")
+        you.tab_to("Login name")
+        you.type(ADA + TAB + PASSWORD + TAB + one_time_code(re.search(r"secret=(\w+)", os.environ["CONSOLE_SEED_URI"])[1]))
+        you.enter()
+        you.routes.add("GET /")
+        you.reads("212 messages were deleted from Invoices", "by Pocket Mail", "Time zone: Europe/Berlin")
+        minutes = you.run("return (Date.now() - Date.parse(document.querySelector('main time').dateTime)) / 60000")
+        true(60 <= minutes < 75, f"the loss was an hour ago, not {minutes} minutes")
+        you.inspect("missing", "missing-phone")
+        you.tab_to("Skip to the content")
+        you.type(ENTER)
+        you.tab_to("Look: Invoices")
+        you.enter()
+        you.reads("212 messages will come back", "Invoice 1001", "Harbour Works")
+        you.inspect("bring-back", "bring-back-phone")
+        wait_until(lambda: thunderbird.idles("Invoices"), "Thunderbird is in IDLE")
+        equal(0, thunderbird.count(), "the messages in Thunderbird after the preview")
+        you.tab_to("Bring back")
+        you.enter()
+        you.reads("212 messages are back")
+        wait_until(lambda: thunderbird.count() == 212, "Thunderbird shows them unasked")
+        you.inspect("brought-back")
+        you.press("Devices")
+        you.reads("Connected now", "app password Laptop")
+        you.inspect("devices")
+        thunderbird.end()
+
+
+def undo_a_phone(trial, you):
+    you.press("Undo …: Pocket Mail")
+    you.reads("12 messages will come back", "2 messages or folders stay where others have put them")
+    you.inspect("undo")
+    you.press("Show")
+    you.press("Undo")
+    you.reads("12 messages are back")
+    counts = [Observer(trial.server, name).status("", "MESSAGES") for name in ("INBOX", "Trash", "Projects", "Invoices")]
+    equal([18, 0, 33, 212], counts, "the messages of INBOX, Trash, Projects and Invoices")
+
+
+def look_into_the_past(_, you):
+    you.press("Story of a message")
+    you.fill(q="invoice 1007")
+    you.press("Search")
+    you.press("Invoice 1007")
+    you.reads("Arrived in Invoices", "Deleted from Invoices", "by Pocket Mail", "Brought back to Invoices", "Now in Invoices")
+    you.inspect("story")
+    you.press("History")
+    you.reads("212 messages deleted from Invoices")
+    you.press("Next page")
+    you.reads("stored in Invoices")
+
+
+def set_things_up(trial, you):
+    you.press("App passwords")
+    you.fill(name="Tablet", access="read_only")
+    you.press("Make the password")
+    you.inspect("app-password")
+    tablet = you.run("return document.querySelector('.secret').textContent")
+    Observer(replace(trial.server, password=tablet), "INBOX").close()
+    you.press("Done")
+    you.reads("Tablet", "only read")
+    you.inspect("app-passwords")
+    you.press("Revoke: Tablet")
+    you.reads("The app password is revoked")
+    you.lacks("Tablet")
+
+    you.press("Absence note")
+    note = "I am away until 9 January.\nIn urgent cases, please write to bob@example.org."
+    you.fill(on=True, subject="Away", text=note, until="2099-01-09", **{"from": "2099-01-12"})
+    you.press("Save")
+    you.reads("The last day is before the first one")
+    you.fill(**{"from": "2099-01-02"})
+    you.press("Save")
+    you.reads("The note is on")
+    equal([note, "2099-01-02", "2099-01-09"], [you.value(it) for it in ("text", "from", "until")], "the stored note")
+    you.inspect("absence")
+
+    you.press("Filters")
+    you.fill(value="harbour.example", fileInto="Invoices", markRead=True)
+    you.press("Add")
+    you.reads("Sender contains harbour.example", "File it in Invoices")
+    you.inspect("filters")
+    you.press("Remove")
+    you.reads("There are no rules")
+
+    you.press("Sharing")
+    you.fill(mailbox="Projects", level="write", **{"with": "bob@example.org"})
+    you.press("Share")
+    you.reads("Projects with bob@example.org", "Inbox of bob@example.org")
+    you.inspect("sharing")
+    you.press("Remove")
+    you.lacks("Projects with")
+
+
+def choose_german_and_dark(_, you):
+    you.press("Preferences")
+    you.inspect("preferences")
+    you.fill(language="de", theme="dark", zone="Asia/Tokyo")
+    you.press("Save")
+    you.press("Verlauf")
+    you.reads("212 Nachrichten aus Invoices gelöscht", "Zeitzone: Asia/Tokyo")
+    equal(["de", "dark"], you.run("const { lang, dataset } = document.documentElement; return [lang, dataset.bsTheme]"), "the page")
+    you.press("Einstellungen")
+    you.fill(language="", theme="", zone="")
+    you.press("Speichern")
+    you.reads("Saved")
+
+
+def change_credentials(_, you):
+    you.log_in("grace@example.org")
+    you.press("Password and second factor")
+    you.inspect("security")
+    you.fill(present=PASSWORD, new="battery staple", repeated="battery stable")
+    you.press("Change the password")
+    you.reads("The two new passwords differ")
+    you.fill(present=PASSWORD, new="battery staple", repeated="battery staple")
+    you.press("Change the password")
+    you.reads("The password is changed")
+    you.log_in("grace@example.org", password="battery staple")
+    you.press("Password and second factor")
+    you.press("Set up a second factor")
+    you.inspect("second-factor")
+    seed = you.run("return document.querySelector('.secret').textContent").replace(" ", "")
+    you.fill(code=one_time_code(seed, steps_ahead=100), password="battery staple")
+    you.press("Turn it on")
+    you.reads("The code is wrong", seed[:4])
+    you.fill(code=one_time_code(seed), password="battery staple")
+    you.press("Turn it on")
+    you.reads("The second factor is on")
+    you.log_in("grace@example.org", password="battery staple", code=one_time_code(seed, steps_ahead=1))

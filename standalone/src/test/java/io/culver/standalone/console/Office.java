@@ -1,0 +1,253 @@
+package io.culver.standalone.console;
+
+import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.Secret;
+import io.culver.operations.access.AddAdministrator;
+import io.culver.operations.account.AddAccounts;
+import io.culver.operations.account.ChangeAlias;
+import io.culver.operations.account.ChangeQuota;
+import io.culver.operations.account.QuotaAmount;
+import io.culver.operations.account.Switch;
+import io.culver.operations.api.TextForms;
+import io.culver.operations.domain.AddDomain;
+import io.culver.operations.login.AddAppPassword;
+import io.culver.operations.login.SetSecondFactor;
+import io.culver.operations.mailbox.Grantee;
+import io.culver.operations.mailbox.RightLetters;
+import io.culver.operations.mailbox.ShareMailbox;
+import io.culver.proto.mailbox.v1.AccountMovesGrpc;
+import io.culver.proto.mailbox.v1.HoldAccountRequest;
+import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.imap.ImapClient;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The people of a small company, and what has happened to their mail within three hours. */
+final class Office {
+    static final String PASSWORD = "correct horse";
+    static final Duration AGE = Duration.ofHours(3);
+
+    /** Leaves an attribute, begins an element, and turns what follows around. */
+    static final String MARKUP = "\"'><i id=injected>&amp;\u202e\u200fend";
+
+    static final LoginName ADA = new LoginName("ada@example.org");
+    static final LoginName BOB = new LoginName("bob@example.org");
+    private static final LoginName GRACE = new LoginName("grace@example.org");
+    private static final LoginName SAM = new LoginName("sam@example.org");
+    private static final LoginName MOVING = new LoginName("moving@example.org");
+    private static final LoginName MALLORY = new LoginName("\"'><i/id=injected>@markup.example");
+
+    private static final List<String> SENDERS =
+            List.of(
+                    "Harbour Works <billing@harbour.example>",
+                    "Paper & Ink <accounts@paper.example>",
+                    "Northern Rail <tickets@rail.example>");
+
+    private final CulverServer server;
+    private final AdministrationClient operator;
+    private final LateClock clock;
+    private final Map<String, String> secrets = new HashMap<>();
+
+    Office(CulverServer server, LateClock clock) {
+        this.server = server;
+        this.operator = server.administration().orElseThrow();
+        this.clock = clock;
+    }
+
+    /** What the browser needs to log in, as variables of the environment. */
+    Map<String, String> secrets() {
+        return secrets;
+    }
+
+    void fill() {
+        addPeople();
+        guess();
+        String laptop = appPassword(ADA, "Laptop");
+        String phone = appPassword(ADA, "Phone");
+        secrets.put("IMAP_PASSWORD", laptop);
+        secrets.put(
+                "CONSOLE_SEED_URI",
+                TextForms.format(
+                        operator.run(new SetSecondFactor(ADA, Switch.ON, true))
+                                .uri()
+                                .orElseThrow()));
+        clock.lag(Duration.ofHours(2));
+        try (ImapClient client = logIn(ADA, laptop, "Thunderbird")) {
+            add(client, "Invoices", "Invoice", 212);
+            add(client, "Projects", "Draft", 31);
+            add(client, "INBOX", "Delivery", 20);
+        }
+        clock.lag(Duration.ofHours(1));
+        try (ImapClient client = logIn(ADA, phone, "Pocket Mail")) {
+            empty(client, "Invoices");
+            clock.lag(Duration.ofMinutes(40));
+            run(client, "SELECT INBOX", "MOVE 1:14 Trash");
+        }
+        clock.lag(Duration.ofMinutes(20));
+        try (ImapClient client = logIn(ADA, laptop, "Thunderbird")) {
+            run(client, "SELECT Trash", "MOVE 1:2 Projects");
+        }
+        addTroubles();
+        addMarkup();
+        clock.lag(Duration.ZERO);
+    }
+
+    private void addPeople() {
+        Optional<QuotaAmount> none = Optional.empty();
+        var _ =
+                operator.run(
+                        new AddDomain(
+                                new DomainName("example.org"),
+                                Optional.of("Example Engines"),
+                                amount("1G"),
+                                none,
+                                none,
+                                amount("5000"),
+                                none));
+        for (LoginName name : List.of(ADA, BOB, GRACE, SAM, MOVING, MALLORY)) {
+            var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
+        }
+        var _ = operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
+        var _ =
+                operator.run(
+                        new ShareMailbox(
+                                BOB,
+                                MailboxName.INBOX,
+                                new Grantee(ADA.value()),
+                                new RightLetters("lrs")));
+        var _ =
+                operator.run(
+                        new AddAdministrator(
+                                SAM,
+                                List.of(new DomainName("example.org")),
+                                true,
+                                false,
+                                Optional.empty()));
+        var chief =
+                new AddAdministrator(
+                        new LoginName("chief"), List.of(), false, false, Optional.empty());
+        secrets.put("CONSOLE_TOKEN", TextForms.format(operator.run(chief).token()));
+    }
+
+    /** Attempts of different programs are recorded at once, and the same password never waits. */
+    private void guess() {
+        for (int i = 0; i < LoginHistoryLimits.ALARMING_GUESSES; i++) {
+            try (ImapClient guesser = connect()) {
+                run(guesser, "ID (\"name\" \"Guesser " + i + "\")");
+                var _ = guesser.login(GRACE.value(), "an old one");
+            }
+        }
+    }
+
+    /** Grace has no room, Bob has lost a folder, and one account is being moved. */
+    private void addTroubles() {
+
+        for (LoginName name : List.of(GRACE, BOB, MOVING)) {
+            try (ImapClient client = logIn(name, PASSWORD, "Desk Mail")) {
+                add(client, "INBOX", "Delivery", 10);
+                add(client, "Orders", "Order", 5);
+                empty(client, "Orders");
+            }
+        }
+        var _ =
+                operator.run(
+                        new ChangeQuota(GRACE, amount("2400"), Optional.empty(), Optional.empty()));
+        var _ =
+                AccountMovesGrpc.newBlockingStub(operator.channel())
+                        .holdAccount(
+                                HoldAccountRequest.newBuilder().setLogin(MOVING.value()).build());
+    }
+
+    /** Markup wherever a user, a sender or a program can write. */
+    private void addMarkup() {
+        secrets.put("CONSOLE_MARKUP", MARKUP);
+        secrets.put("CONSOLE_MARKUP_USER", MALLORY.value());
+        String folder = ImapClient.quoted(MARKUP);
+        String encoded =
+                "=?utf-8?B?"
+                        + Base64.getEncoder().encodeToString(utf8(MARKUP + "\r\nnext line"))
+                        + "?=";
+        byte[] message =
+                utf8(
+                        "From: "
+                                + encoded
+                                + " <a@markup.example>\r\nSubject: "
+                                + encoded
+                                + "\r\n\r\nText\r\n");
+        try (ImapClient client =
+                logIn(MALLORY, appPassword(MALLORY, MARKUP), "\"'><i id=injected>&amp;")) {
+            run(client, "ENABLE UTF8=ACCEPT", "CREATE " + folder);
+            client.append(folder, message).orThrow();
+            client.append(folder, message).orThrow();
+            clock.lag(Duration.ofMinutes(10));
+            empty(client, folder);
+        }
+    }
+
+    private static Optional<QuotaAmount> amount(String text) {
+        return Optional.of(new QuotaAmount(text));
+    }
+
+    private String appPassword(LoginName account, String name) {
+        var add =
+                new AddAppPassword(account, name, Optional.empty(), List.of(), false, false, false);
+        return TextForms.format(operator.run(add).password());
+    }
+
+    private ImapClient connect() {
+        var client = ImapClient.connect(server.frontend().orElseThrow().address().orElseThrow());
+        var _ = client.read();
+        return client;
+    }
+
+    ImapClient logIn(LoginName name, String password, String program) {
+        ImapClient client = connect();
+        run(
+                client,
+                "ID (\"name\" " + ImapClient.quoted(program) + ")",
+                "AUTHENTICATE PLAIN "
+                        + Base64.getEncoder().encodeToString(utf8("\0" + name + "\0" + password)));
+        return client;
+    }
+
+    private void add(ImapClient client, String folder, String subject, int count) {
+        if (!folder.equals("INBOX")) {
+            run(client, "CREATE " + folder, "SUBSCRIBE " + folder);
+        }
+        for (int i = 1; i <= count; i++) {
+            String message =
+                    "From: %s\r\nSubject: %s %d\r\nMessage-ID: <%s-%d@example.net>\r\n\r\n%s\r\n"
+                            .formatted(
+                                    SENDERS.get(i % SENDERS.size()),
+                                    subject,
+                                    1000 + i,
+                                    subject,
+                                    i,
+                                    "Text. ".repeat(20));
+            client.append(folder, utf8(message)).orThrow();
+        }
+    }
+
+    private static void empty(ImapClient client, String folder) {
+        run(client, "SELECT " + folder, "STORE 1:* +FLAGS.SILENT (\\Deleted)", "CLOSE");
+    }
+
+    private static void run(ImapClient client, String... commands) {
+        for (String command : commands) {
+            client.command(command).orThrow();
+        }
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+}
