@@ -13,7 +13,7 @@
 !{var t = v.words();}
 !{var sentences = new Sentences(v.words());}
 <%-- One of the two may be null. --%>
-!{var program = sentences.programName(logins != null ? logins.program() : changes.by().program().orElse(""));}
+!{var program = sentences.programName(changes != null ? changes.by().program().orElse("") : logins.program());}
 <li class="list-group-item entry">
     <div>
         <span class="fw-semibold">${t.name(program)}</span>

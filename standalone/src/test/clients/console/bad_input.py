@@ -26,12 +26,23 @@ def no_room(_, you):
     you.reads("The account has no room for this")
     you.lacks("Bring back")
     you.inspect()
+    # As if the room had gone after the preview.
+    you.run("""
+        const form = Object.assign(document.createElement('form'), { method: 'post', innerHTML: '<button>Bring back</button>' });
+        form.action = location.href.replace('/look', '/bring-back');
+        document.querySelector('main').append(form);""")
+    you.press("Bring back")
+    you.reads("The account has no room for this mail. Nothing was changed.")
+    you.press("Is anything else missing?")
+    you.reads("5 messages were deleted from Orders")
 
 
 def being_moved(_, you):
     you.go(PLAIN + "/missing?account=moving@example.org")
     you.press("Look: Orders")
-    you.reads("The account is being moved to another server")
+    you.reads("The account is being moved to another server, so nothing can be changed")
+    you.press("Overview")
+    you.reads("It cannot be changed")
 
 
 def ended_in_another_tab(trial, you):

@@ -49,7 +49,7 @@ def support_without_consent(trial, you):
     program = Observer(trial.server, "INBOX")
     you.press("Overview")
     you.press("End all" if "End all" in you.text() else "End")
-    you.reads("Disconnected", "No program is connected")
+    you.reads("Disconnected")
     true(program.imap.readline().startswith(b"* BYE"), "the program is disconnected")
     you.open("/cluster")
     you.reads("You may not do that")
@@ -69,7 +69,7 @@ def support_after_a_lost_phone(trial, you):
 
 def add_accounts(trial, you):
     you.log_in_by_token()
-    you.press("Accounts")
+    you.open("/accounts?domain=example.org")
     you.inspect("accounts")
     you.fill(filter="nearly_full")
     you.press("Show")

@@ -46,13 +46,22 @@ def bring_back_by_keyboard(trial, you):
         you.reads("212 messages are back")
         wait_until(lambda: thunderbird.count() == 212, "Thunderbird shows them unasked")
         you.inspect("brought-back")
+        thunderbird.remove("Invoice 1001")
+        invoices = Observer(server, "Invoices")
+        wait_until(lambda: invoices.status("", "MESSAGES") == 211, "Thunderbird has deleted a message")
+        invoices.close()
         you.press("Devices")
         you.reads("Connected now", "app password Laptop")
+        you.lacks("a program without a name")
         you.inspect("devices")
+        you.press("Undo …: Thunderbird")
+        you.press("Undo")
+        you.reads("1 message is back")
         thunderbird.end()
 
 
 def undo_a_phone(trial, you):
+    you.press("Devices")
     you.press("Undo …: Pocket Mail")
     you.reads("12 messages will come back", "2 messages or folders stay where others have put them")
     you.inspect("undo")

@@ -81,7 +81,7 @@ final class Office {
                                 .uri()
                                 .orElseThrow()));
         clock.lag(Duration.ofHours(2));
-        try (ImapClient client = logIn(ADA, laptop, "Thunderbird")) {
+        try (ImapClient client = logIn(ADA, laptop, "Desk Mail")) {
             add(client, "Invoices", "Invoice", 212);
             add(client, "Projects", "Draft", 31);
             add(client, "INBOX", "Delivery", 20);
@@ -93,7 +93,7 @@ final class Office {
             run(client, "SELECT INBOX", "MOVE 1:14 Trash");
         }
         clock.lag(Duration.ofMinutes(20));
-        try (ImapClient client = logIn(ADA, laptop, "Thunderbird")) {
+        try (ImapClient client = logIn(ADA, laptop, "Desk Mail")) {
             run(client, "SELECT Trash", "MOVE 1:2 Projects");
         }
         addTroubles();

@@ -15,6 +15,7 @@ import io.culver.operations.listing.ListAccounts;
 import io.culver.operations.listing.ListedAccount;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +67,15 @@ public final class AccountsPage {
                                                     limit));
                             return new Listing<>(page.accounts(), page.next());
                         });
-        return visit.show("accounts", Map.of("accounts", accounts));
+        return visit.show(
+                "accounts",
+                Map.of(
+                        "accounts",
+                        new Listing<>(
+                                accounts.entries().stream()
+                                        .sorted(Comparator.comparing(it -> it.account().value()))
+                                        .toList(),
+                                accounts.next())));
     }
 
     private static Response form(Visit visit) {

@@ -15,7 +15,10 @@ final class ClusterPage {
     private ClusterPage() {}
 
     private static Response show(Visit visit) {
-        ClusterState cluster = visit.run(new ShowCluster());
+        return draw(visit, visit.run(new ShowCluster()));
+    }
+
+    static Response draw(Visit visit, ClusterState cluster) {
         return visit.show("cluster", Map.of("cluster", cluster, "isWell", isWell(cluster)));
     }
 

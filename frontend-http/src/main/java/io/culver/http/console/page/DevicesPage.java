@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The programs that use an account, their connections, and their logins. */
 public final class DevicesPage {
@@ -55,7 +56,9 @@ public final class DevicesPage {
         for (ListActivity.Device changes : activity) {
             ChangeAuthor by = changes.by();
             if (by.kind() == ChangeAuthor.Kind.LOGIN) {
-                Optional<Device> same = rest.stream().filter(it -> isSame(it, by)).findFirst();
+                Optional<Device> same =
+                        find(rest, by, it -> by.program().orElse("").equals(it.program()))
+                                .or(() -> find(rest, by, DevicesPage::hasNamedItselfLater));
                 same.ifPresent(rest::remove);
                 entries.add(new Entry(same, Optional.of(changes)));
             }
@@ -64,10 +67,17 @@ public final class DevicesPage {
         return entries;
     }
 
-    private static boolean isSame(Device device, ChangeAuthor by) {
-        return !by.guest()
-                && by.credential().equals(Optional.of(device.credential()))
-                && by.program().orElse("").equals(device.program());
+    private static Optional<Device> find(
+            List<Device> logins, ChangeAuthor by, Predicate<Device> fits) {
+        return logins.stream()
+                .filter(it -> !by.guest() && by.credential().equals(Optional.of(it.credential())))
+                .filter(fits)
+                .findFirst();
+    }
+
+    /** Thunderbird sends its name only after the login. An app password is one device's own. */
+    private static boolean hasNamedItselfLater(Device device) {
+        return device.program().isEmpty() && device.appPassword().isPresent();
     }
 
     static ListSessions.Listed sessions(Visit visit) {

@@ -93,13 +93,19 @@ public final class TasksPage {
         }
         added(task).ifPresent(it -> values.put("added", it));
         if (task.state() == TaskState.FAILED) {
-            values.put(
-                    "failure",
-                    task.error()
-                            .map(it -> visit.explain(it, task.reason().orElse("")))
-                            .orElse(Failure.of(500, "error.fault")));
+            values.put("failure", failure(visit, task));
         }
         return visit.show("task", values);
+    }
+
+    /** The usual texts say that nothing was changed. */
+    private static Failure failure(Visit visit, Task task) {
+        String reason = task.reason().orElse("");
+        return task.done() > 0
+                ? Failure.of(500, "task.stopped").withDetail(reason)
+                : task.error()
+                        .map(it -> visit.explain(it, reason))
+                        .orElse(Failure.of(500, "error.fault"));
     }
 
     private static Optional<AddAccounts.Added> added(Task task) {

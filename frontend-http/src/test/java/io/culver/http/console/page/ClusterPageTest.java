@@ -1,0 +1,85 @@
+package io.culver.http.console.page;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Request;
+import io.culver.http.web.Response;
+import io.culver.operations.cluster.ClusterState;
+import io.culver.operations.cluster.ClusterState.Readiness;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.storage.StoreLayout;
+import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The browser's test has only one process. */
+class ClusterPageTest {
+    private static String textOf(ClusterState cluster) {
+        var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+        var request =
+                new Request(
+                        "GET",
+                        "/cluster",
+                        Map.of(),
+                        Map.of(),
+                        InputStream.nullInputStream(),
+                        client,
+                        true);
+        var visit =
+                new Visit(
+                        request,
+                        (_, token) ->
+                                OperationsClient.of(
+                                        _ -> {
+                                            throw new AssertionError("no call is needed");
+                                        },
+                                        token,
+                                        client),
+                        Instant.EPOCH);
+        byte[] page = ((Response.Whole) ClusterPage.draw(visit, cluster).body()).octets().toArray();
+        return new String(page, StandardCharsets.UTF_8).replaceAll("(<[^>]*>|\\s)+", " ");
+    }
+
+    @Test
+    void showsEachNodeWithItsState() {
+        String text =
+                textOf(
+                        new ClusterState(
+                                false,
+                                List.of(
+                                        new ClusterState.MailboxNode(
+                                                "m1", Readiness.READY, 100, true),
+                                        new ClusterState.MailboxNode(
+                                                "m2", Readiness.JOINING, 40, false)),
+                                List.of(new ClusterState.SearchNode("s1", true)),
+                                List.of(new ClusterState.FrontEnd("f1", true, Optional.of(1200L))),
+                                new ClusterState.StoreState(
+                                        StoreLayout.Kind.CASSANDRA,
+                                        true,
+                                        List.of(
+                                                new ClusterState.StoreNode(
+                                                        "c1", "west", "r1", false))),
+                                Optional.of(
+                                        new ClusterState.BucketState(
+                                                List.of("old-mail"), Optional.empty())),
+                                Optional.empty()));
+        for (String part :
+                List.of(
+                        "A part does not respond",
+                        "f1 ready 1,200 sessions",
+                        "m1 ready",
+                        "m2 joining weight 40 of 100",
+                        "s1 ready",
+                        "c1 does not respond west , r1",
+                        "old-mail ready")) {
+            assertTrue(text.contains(part), part + " in " + text);
+        }
+    }
+}
