@@ -56,7 +56,7 @@ public record AddReceiver(
 
     @Override
     public Audit audit() {
-        return new Audit("add-receiver", name.in(domain).toString(), "", "");
+        return name.audit("add-receiver", domain);
     }
 
     @Override

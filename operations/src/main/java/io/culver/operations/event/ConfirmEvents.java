@@ -38,7 +38,7 @@ public record ConfirmEvents(
 
     @Override
     public Audit audit() {
-        return new Audit("confirm-events", name.in(domain).toString(), "", "");
+        return name.audit("confirm-events", domain);
     }
 
     @Override

@@ -39,7 +39,7 @@ public record FollowEvents(
 
     @Override
     public Audit audit() {
-        return new Audit("follow-events", name.in(domain).toString(), "", "");
+        return name.audit("follow-events", domain);
     }
 
     @Override

@@ -28,7 +28,7 @@ public record ListReceivers() implements Operation<ListReceivers.All> {
      * One receiver.
      *
      * @param domain absent for all
-     * @param isRemoved whether its removal has begun
+     * @param removing whether its removal has begun
      */
     public record Listed(
             ReceiverName name,
@@ -36,7 +36,7 @@ public record ListReceivers() implements Operation<ListReceivers.All> {
             List<EventKind> kinds,
             Optional<String> address,
             Instant added,
-            boolean isRemoved) {
+            boolean removing) {
         static Listed of(EventReceiver it) {
             return new Listed(
                     new ReceiverName(it.name().value()),
@@ -54,7 +54,7 @@ public record ListReceivers() implements Operation<ListReceivers.All> {
                     domain.map(DomainName::value).orElse("all domains"),
                     kinds.stream().map(TextForms::format).collect(Collectors.joining(",")),
                     address.orElse("no address"),
-                    isRemoved ? "  (half removed: run receiver remove again)" : "");
+                    removing ? "  (half removed: run receiver remove again)" : "");
         }
     }
 

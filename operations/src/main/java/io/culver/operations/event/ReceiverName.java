@@ -2,6 +2,7 @@ package io.culver.operations.event;
 
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.model.DomainName;
+import io.culver.operations.api.Audit;
 import io.culver.operations.api.TextValue;
 import java.util.Optional;
 
@@ -20,6 +21,11 @@ public record ReceiverName(String value) implements TextValue {
 
     EventReceiver.Name in(Optional<DomainName> domain) {
         return new EventReceiver.Name(value, domain);
+    }
+
+    /** The target has a space, which no name of an account has. */
+    Audit audit(String action, Optional<DomainName> domain) {
+        return new Audit(action, "receiver " + in(domain), "", "");
     }
 
     @Override

@@ -25,7 +25,7 @@ public record RemoveReceiver(
 
     @Override
     public Audit audit() {
-        return new Audit("remove-receiver", name.in(domain).toString(), "", "");
+        return name.audit("remove-receiver", domain);
     }
 
     @Override

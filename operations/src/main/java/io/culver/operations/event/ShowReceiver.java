@@ -36,7 +36,7 @@ public record ShowReceiver(
 
     @Override
     public Audit audit() {
-        return new Audit("show-receiver", name.in(domain).toString(), "", "");
+        return name.audit("show-receiver", domain);
     }
 
     @Override
