@@ -51,7 +51,7 @@ public final class SearchUpkeep {
     public record Skipped(String reason, long messages) {}
 
     /** The copy of an index in the store. */
-    public record Copy(long change, long octets, long files, boolean isReadable) {}
+    public record Copy(long change, long octets, long files, boolean readable) {}
 
     public State show(AccountId account) {
         InspectResponse found = inspect(account);

@@ -45,7 +45,7 @@ public record MoveObjects(
             long skipped,
             Optional<Instant> waitsUntil,
             Optional<String> keepsRows,
-            boolean isDone) {}
+            boolean ended) {}
 
     @Override
     public Audit audit() {
@@ -69,7 +69,7 @@ public record MoveObjects(
         return moved(done, objects, true);
     }
 
-    private static Moved moved(Tally tally, ObjectCommands objects, boolean isDone) {
+    private static Moved moved(Tally tally, ObjectCommands objects, boolean ended) {
         return new Moved(
                 tally.count(Tally.Kind.WRITTEN),
                 tally.count(Tally.Kind.INSTALLED),
@@ -77,19 +77,19 @@ public record MoveObjects(
                 tally.count(Tally.Kind.SKIPPED),
                 tally.waiting().map(it -> it.truncatedTo(ChronoUnit.SECONDS)),
                 objects.keepsRows(),
-                isDone);
+                ended);
     }
 
     @Override
     public void print(Moved result, Output out) {
         out.line(
                 "%s: %d messages written, %d read back, %d deleted from the store%s",
-                result.isDone() ? "done" : "moving",
+                result.ended() ? "done" : "moving",
                 result.written(),
                 result.checked(),
                 result.freed(),
                 result.waitsUntil().map(it -> "; a step waits until " + it).orElse(""));
-        if (result.isDone()) {
+        if (result.ended()) {
             result.keepsRows().ifPresent(it -> out.line("the store keeps its own copy: %s", it));
             if (result.skipped() > 0) {
                 out.failure(

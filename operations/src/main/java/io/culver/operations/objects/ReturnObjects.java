@@ -30,7 +30,7 @@ public record ReturnObjects() implements Operation<ReturnObjects.Returned> {
      * @param waitsUntil when the next step is due
      */
     public record Returned(
-            long returned, long skipped, Optional<Instant> waitsUntil, boolean isDone) {}
+            long returned, long skipped, Optional<Instant> waitsUntil, boolean ended) {}
 
     @Override
     public Audit audit() {
@@ -49,17 +49,17 @@ public record ReturnObjects() implements Operation<ReturnObjects.Returned> {
                 true);
     }
 
-    private static Returned returned(Tally tally, boolean isDone) {
+    private static Returned returned(Tally tally, boolean ended) {
         return new Returned(
                 tally.count(Tally.Kind.RETURNED),
                 tally.count(Tally.Kind.SKIPPED),
                 tally.waiting().map(it -> it.truncatedTo(ChronoUnit.SECONDS)),
-                isDone);
+                ended);
     }
 
     @Override
     public void print(Returned result, Output out) {
-        if (!result.isDone()) {
+        if (!result.ended()) {
             out.line(
                     "returning: %d messages%s",
                     result.returned(),

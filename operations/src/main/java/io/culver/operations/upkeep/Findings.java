@@ -93,10 +93,10 @@ final class Findings {
             progress.accept(sums);
         }
 
-        private Optional<Verified.Step> step(Optional<String> found, boolean isDone) {
+        private Optional<Verified.Step> step(Optional<String> found, boolean ended) {
             return Optional.of(
                     new Verified.Step(
-                            account, messages, entries, expunged, differences, found, isDone));
+                            account, messages, entries, expunged, differences, found, ended));
         }
     }
 }

@@ -27,7 +27,7 @@ public record Handled(
      *
      * @param total of its messages; 0 if that is unknown
      */
-    public record Step(LoginName account, long messages, long total, boolean isDone) {}
+    public record Step(LoginName account, long messages, long total, boolean ended) {}
 
     /** Works on one account, and reports how many of how many messages are done. */
     public interface Work {

@@ -52,7 +52,7 @@ public record RebuildIndexes(
     public void print(Handled result, Output out) {
         result.latest()
                 .ifPresent(it -> {
-                    if (it.isDone()) {
+                    if (it.ended()) {
                         out.line("%s: rebuilt (%d messages)", it.account(), it.messages());
                     } else {
                         out.progress(

@@ -151,7 +151,7 @@ public record ShowIndexes(
                         changes,
                         size(copy.octets()),
                         copy.files(),
-                        copy.isReadable() ? "" : ", in a format that its node cannot read");
+                        copy.readable() ? "" : ", in a format that its node cannot read");
     }
 
     private static String size(long octets) {

@@ -40,7 +40,7 @@ public record Verified(
             long expunged,
             long differences,
             Optional<String> found,
-            boolean isDone) {}
+            boolean ended) {}
 
     /**
      * @param counts what a step has read, in words
@@ -50,7 +50,7 @@ public record Verified(
             if (it.found().isPresent()) {
                 out.line("%s: %s", it.account(), it.found().get());
                 out.fails();
-            } else if (it.isDone()) {
+            } else if (it.ended()) {
                 out.line(
                         "%s: %s (%s)",
                         it.account(),

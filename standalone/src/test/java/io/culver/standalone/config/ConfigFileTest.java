@@ -244,6 +244,17 @@ class ConfigFileTest {
         }
     }
 
+    private static void assertFrontEnds(Settings settings) {
+        assertEquals(
+                new ImapSettings("::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
+                settings.imap());
+        assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
+        assertEquals(new HttpSettings(true, "ha", 443, "hc", "hk", "tp", 5, "pt"), settings.http());
+        assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
+        assertEquals(new SieveSettings(true, 25), settings.sieve());
+        assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());
+    }
+
     @Test
     void everyKeyCanBeSet() throws IOException {
         Map<String, Object> values =
@@ -252,16 +263,7 @@ class ConfigFileTest {
         try (Settings settings = Settings.of(values)) {
             assertEquals(
                     new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
-            assertEquals(
-                    new ImapSettings(
-                            "::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
-                    settings.imap());
-            assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
-            assertEquals(
-                    new HttpSettings(true, "ha", 443, "hc", "hk", "tp", 5, "pt"), settings.http());
-            assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
-            assertEquals(new SieveSettings(true, 25), settings.sieve());
-            assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());
+            assertFrontEnds(settings);
             assertEquals(new AccountSettings("example.org"), settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
             assertEquals(

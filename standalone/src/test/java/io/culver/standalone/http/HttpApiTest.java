@@ -12,6 +12,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;
 import io.culver.standalone.server.SelfSignedCertificate;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -39,6 +40,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What clients of the API get for good and bad requests. */
 class HttpApiTest {
+    private static final int MANAGEMENT_PORT = ReservedPort.next();
+
     @TempDir private static Path data;
     private static ServedApi api;
     private static String token;
@@ -62,7 +65,7 @@ class HttpApiTest {
                                 "culver.management.enabled",
                                 true,
                                 "culver.management.port",
-                                0));
+                                MANAGEMENT_PORT));
         token = api.administrator("panel", false, false);
     }
 
@@ -174,6 +177,22 @@ class HttpApiTest {
 
     @Test
     void keepsManagementOffThePort() {
+        assertTrue(
+                api.send(
+                                HttpRequest.newBuilder(
+                                        URI.create(
+                                                "http://127.0.0.1:" + MANAGEMENT_PORT + "/health")))
+                        .body()
+                        .contains("UP"));
+        assertEquals(
+                404,
+                api.send(
+                                HttpRequest.newBuilder(
+                                        URI.create(
+                                                "http://127.0.0.1:"
+                                                        + MANAGEMENT_PORT
+                                                        + "/openapi.json")))
+                        .status());
         assertFalse(get("/health").body().contains("UP"));
         assertFalse(get("/prometheus").body().contains("jvm_"));
     }

@@ -163,8 +163,9 @@ class ManagementTest {
                 try (Socket _ = silent.accept()) {
                     assertFalse(starting.isDone(), "it tries again");
                 }
+            } finally {
+                threads.shutdownNow();
             }
-            threads.shutdownNow();
             assertThrows(ExecutionException.class, starting::get);
         }
         assertThrows(ConnectException.class, () -> get("/health"));
