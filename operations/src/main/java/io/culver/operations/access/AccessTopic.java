@@ -1,6 +1,8 @@
 package io.culver.operations.access;
 
 import io.culver.accounts.credential.ActingUsers;
+import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.login.Authenticator;
@@ -47,6 +49,12 @@ public final class AccessTopic implements Topic {
         AccountStore store = parts.get(AccountStore.class);
         var administrators = parts.add(new Administrators(registry, clock, random));
         var logins = parts.add(new ConsoleLogins(registry, store.grants(), clock, random));
+        parts.get(Accounts.class)
+                .onAccessChange((account, change) -> {
+                    if (change == AccessChange.DELETED) {
+                        logins.forget(account);
+                    }
+                });
         parts.add(new Callers(administrators, logins, store.directory()));
         parts.add(
                 new Access(

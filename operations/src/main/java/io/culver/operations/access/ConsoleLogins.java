@@ -102,6 +102,12 @@ public final class ConsoleLogins {
         find(token).ifPresent(_ -> of(holder(token)).delete(id(token)));
     }
 
+    /** Deletes the logins of an account, which have its name. */
+    void forget(AccountId account) {
+        Table<Login> logins = of(account.toString());
+        logins.all().forEach(it -> logins.delete(it.getKey()));
+    }
+
     private Optional<Login> find(Token token) {
         return token.holder().matches("[0-9a-f-]+/[0-9a-f]+")
                 ? of(holder(token)).find(id(token)).filter(it -> token.has(it.tokenHash()))

@@ -66,8 +66,7 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
                         .toList();
         if (own.size() >= FileLimits.FILES && !owner.isOperator()) {
             throw new MailException(
-                    MailError.LIMIT,
-                    "too many files are stored: delete some, or wait until they expire");
+                    MailError.LIMIT, "too many files are stored: use file delete or file clear");
         }
         long used =
                 own.stream().mapToLong(it -> (long) it.chunks() * FileLimits.CHUNK_OCTETS).sum();
@@ -128,6 +127,16 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
     private void delete(String name) {
         rows.find(name).ifPresent(row -> blobs.delete(FileCipher.blob(name), row.chunks()));
         rows.delete(name);
+    }
+
+    /** Returns the number of files that the caller had. */
+    int deleteAll(Caller owner) {
+        var own =
+                rows.all().stream()
+                        .filter(it -> it.getValue().owner().equals(owner.key()))
+                        .toList();
+        own.forEach(it -> delete(it.getKey()));
+        return own.size();
     }
 
     void sweepHourly() {

@@ -15,7 +15,8 @@ import java.util.random.RandomGenerator;
 public final class FileTopic implements Topic {
     @Override
     public List<OperationType> operations() {
-        return List.of(new OperationType(DeleteFile.class));
+        return List.of(
+                new OperationType(DeleteFile.class), new OperationType(DeleteOwnFiles.class));
     }
 
     @Override

@@ -112,6 +112,17 @@ class ChunkedFilesTest {
                 assertThrows(MailException.class, () -> write(new byte[0])).error());
     }
 
+    @Test
+    void clearsOnlyTheFilesOfTheCaller() {
+        StoredFile own = write(new byte[1]);
+        StoredFile other = files.create(Caller.OPERATOR, "other").finish();
+
+        assertEquals(1, files.deleteAll(OWNER));
+
+        assertThrows(MailException.class, () -> files.describe(own));
+        assertEquals("other", files.describe(other).name());
+    }
+
     private StoredFile write(byte[] octets) {
         try (StoredFiles.Writer writer = files.create(OWNER, "a.csv")) {
             writer.write(octets, 0, octets.length);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.Registry;
 import io.culver.http.web.HttpLimits;
 import io.culver.model.MailException;
 import io.culver.standalone.config.ConfigurationException;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -222,6 +224,23 @@ class HttpApiTest {
         api.call(token, "account password", "account", "user", "hash", "{PLAIN}another").ok();
 
         assertProblem(401, "AUTHENTICATION_FAILED", api.call(login, "caller show"));
+    }
+
+    @Test
+    void forgetsTheLoginsOfADeletedAccount() {
+        String id =
+                api.call(token, "account add", "account", "gone", "hash", ServedApi.HASH)
+                        .ok()
+                        .get("id")
+                        .asText();
+        String login = api.logIn("gone", ServedApi.PASSWORD);
+        Registry registry = api.server.operations().orElseThrow().get(Registry.class);
+        assertEquals(1, registry.list("console/" + id, "", 9).size());
+
+        api.call(token, "account delete", "account", "gone").ok();
+
+        assertProblem(401, "AUTHENTICATION_FAILED", api.call(login, "caller show"));
+        assertEquals(List.of(), registry.list("console/" + id, "", 9));
     }
 
     @Test
