@@ -22,7 +22,7 @@ def support_without_consent(trial, you):
     you.press("Earlier states")
     you.fill(at=(datetime.now(ZoneInfo("Europe/Berlin")) - timedelta(minutes=90)).strftime("%Y-%m-%dT%H:%M"))
     you.press("Show")
-    you.inspect("past")
+    you.inspect("past", "past-phone")
     you.press("Look inside: Invoices")
     you.reads("Senders and subjects are hidden")
     you.lacks("Invoice 1", "Harbour")

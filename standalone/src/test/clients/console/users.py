@@ -135,6 +135,10 @@ def choose_german_and_dark(_, you):
     you.press("Verlauf")
     you.reads("212 Nachrichten aus Invoices gelöscht", "Zeitzone: Asia/Tokyo")
     equal(["de", "dark"], you.run("const { lang, dataset } = document.documentElement; return [lang, dataset.bsTheme]"), "the page")
+    with you.on_a_phone():
+        for link in you.run("return [...document.querySelectorAll('nav details a')].map(it => it.href)"):
+            you.go(link)
+            equal([], you.faults(), f"the faults of {link} with its longer German words")
     you.press("Einstellungen")
     you.fill(language="", theme="", zone="")
     you.press("Speichern")

@@ -6,6 +6,7 @@ import hmac
 import os
 import struct
 import time
+from contextlib import contextmanager
 from pathlib import Path
 from urllib.parse import urlsplit
 
@@ -147,6 +148,12 @@ class Visitor(Browser):
             equal([], self.violations(theme), f"the faults of {self.address()}, {theme}")
             if name:
                 self._photograph(name, width)
+
+    @contextmanager
+    def on_a_phone(self):
+        self._screen(PHONE, "dark")
+        yield
+        self._screen(DESKTOP, "light")
 
     def _screen(self, width, theme):
         self.devtools("Emulation.setDeviceMetricsOverride", width=width, height=700, deviceScaleFactor=1, mobile=False)
