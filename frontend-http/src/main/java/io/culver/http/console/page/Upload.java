@@ -5,18 +5,20 @@ import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Request;
 import io.culver.operations.api.StoredFile;
-import java.io.ByteArrayInputStream;
+import java.io.BufferedInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
+import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a form whose only field is a file. RFC 7578 §4 */
 final class Upload {
-    /** The body is in memory. Files of accounts may be no larger, either. */
-    static final int MAX_OCTETS = 32 << 20;
+    /** Of the part's header, which has the name of the file. */
+    static final int HEADER_OCTETS = 16 * 1024;
 
     private static final Pattern TYPE =
             Pattern.compile("(?i)multipart/form-data; *boundary=\"?([^\";]{1,70})\"?");
@@ -26,24 +28,70 @@ final class Upload {
     static StoredFile store(Visit visit) {
         try {
             return visit.client().upload("accounts", content(visit.request()));
-        } catch (IOException impossible) {
-            throw new UncheckedIOException(impossible);
+        } catch (IOException _) {
+            throw Failure.in("file", "import.empty").refusal();
         }
     }
 
-    static InputStream content(Request request) {
+    /** The file, as it arrives. Reading fails if it is cut off. */
+    static InputStream content(Request request) throws IOException {
         Matcher type = TYPE.matcher(request.header("content-type").orElse(""));
         if (!type.matches()) {
             throw Form.missing("file");
         }
-        byte[] octets = request.octets(MAX_OCTETS);
-        String body = new String(octets, StandardCharsets.ISO_8859_1);
-        int headerEnd = body.indexOf("\r\n\r\n");
-        int begin = headerEnd + "\r\n\r\n".length();
-        int end = body.indexOf("\r\n--" + type.group(1), begin);
-        if (headerEnd < 0 || end <= begin) {
-            throw Failure.in("file", "import.empty").refusal();
+        var body = new BufferedInputStream(request.body());
+        InputStream header = new Until(body, "\r\n\r\n");
+        if (header.readNBytes(HEADER_OCTETS).length == HEADER_OCTETS) {
+            throw new IOException("the header of the file is too long");
         }
-        return new ByteArrayInputStream(octets, begin, end - begin);
+        var file = new PushbackInputStream(new Until(body, "\r\n--" + type.group(1)));
+        int first = file.read();
+        if (first < 0) {
+            throw new EOFException("the file is empty");
+        }
+        file.unread(first);
+        return file;
+    }
+
+    /** The octets before a delimiter, which is consumed. */
+    private static final class Until extends InputStream {
+        private final BufferedInputStream octets;
+        private final byte[] delimiter;
+        private boolean isOver;
+
+        Until(BufferedInputStream octets, String delimiter) {
+            this.octets = octets;
+            this.delimiter = delimiter.getBytes(StandardCharsets.ISO_8859_1);
+        }
+
+        @Override
+        public int read() throws IOException {
+            int next = isOver ? -1 : octets.read();
+            if (next < 0 && !isOver) {
+                throw new EOFException("the form is cut off");
+            }
+            if (next == delimiter[0]) {
+                octets.mark(delimiter.length);
+                byte[] rest = octets.readNBytes(delimiter.length - 1);
+                isOver = Arrays.equals(rest, 0, rest.length, delimiter, 1, delimiter.length);
+                if (!isOver) {
+                    octets.reset();
+                }
+            }
+            return isOver ? -1 : next;
+        }
+
+        /** The inherited method would swallow a failure. */
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            for (int count = 0; count < length; count++) {
+                int next = read();
+                if (next < 0) {
+                    return count == 0 ? -1 : count;
+                }
+                into[offset + count] = (byte) next;
+            }
+            return length;
+        }
     }
 }

@@ -3,12 +3,9 @@ package io.culver.http.console.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.culver.http.console.frame.Failure;
 import io.culver.http.console.text.Language;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Request;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -43,15 +40,13 @@ class PagePartsTest {
     @Test
     void anUploadIsItsFileAlone() throws IOException {
         assertEquals("ä\r\n\r\n--\r\n", uploaded(HEAD + "ä\r\n\r\n--\r\n" + END));
-        assertThrows(Failure.Refusal.class, () -> uploaded(HEAD + END));
-        assertThrows(Failure.Refusal.class, () -> uploaded(HEAD + "cut off"));
-        assertThrows(Failure.Refusal.class, () -> uploaded(""));
-        assertEquals(
-                MailError.TOO_BIG,
-                assertThrows(
-                                MailException.class,
-                                () -> uploaded(HEAD + "a".repeat(Upload.MAX_OCTETS) + END))
-                        .error());
+        assertEquals(1 << 20, uploaded(HEAD + "a\r\n-".repeat(1 << 18) + END).length());
+        assertThrows(IOException.class, () -> uploaded(HEAD + END));
+        assertThrows(IOException.class, () -> uploaded(HEAD + "cut off"));
+        assertThrows(IOException.class, () -> uploaded(""));
+        assertThrows(
+                IOException.class,
+                () -> uploaded("a".repeat(Upload.HEADER_OCTETS) + HEAD + "a" + END));
     }
 
     @Test

@@ -5,6 +5,7 @@ import io.culver.http.web.Site;
 import io.culver.imap.limits.Timeouts;
 import io.culver.imap.netty.Certificates;
 import io.culver.imap.netty.ClientHelloGuard;
+import io.culver.model.HeapShare;
 import io.culver.model.Network;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.netty.buffer.ByteBuf;
@@ -34,6 +35,10 @@ final class HttpConnections implements NettyServerCustomizer {
 
     /** The type of a record of the handshake. RFC 8446 §5.1 */
     private static final int HANDSHAKE = 22;
+
+    /** A connection can hold a form and its buffers; all of them get a quarter of the heap. */
+    private static final int MOST =
+            Math.min(HttpLimits.CONNECTIONS, HeapShare.OF_THIS_PROCESS.entries(25, 192 * 1024));
 
     private final HttpPort.Config config;
     private final Site site;
@@ -71,7 +76,7 @@ final class HttpConnections implements NettyServerCustomizer {
                     ofAddress.computeIfPresent(
                             network, (_, others) -> others == 1 ? null : others - 1);
                 });
-        return open.size() <= HttpLimits.CONNECTIONS
+        return open.size() <= MOST
                 && (count <= HttpLimits.CONNECTIONS_OF_ADDRESS || config.isProxy(peer));
     }
 
