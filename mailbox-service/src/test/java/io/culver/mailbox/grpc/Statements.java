@@ -7,6 +7,8 @@ import io.opentelemetry.sdk.trace.ReadWriteSpan;
 import io.opentelemetry.sdk.trace.ReadableSpan;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.SpanProcessor;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.function.Executable;
@@ -23,12 +25,20 @@ final class Statements implements SpanProcessor {
 
     /**
      * Returns the statements that were sent during the call, such as {@code INSERT keyspace.table},
-     * sorted.
+     * sorted. A node reads its receivers and its domains every five seconds, whatever it serves: as
+     * many reads of the registry are left out.
      */
     List<String> of(Executable call) throws Throwable {
         names.clear();
+        long start = System.nanoTime();
         call.execute();
-        return names.stream().sorted().toList();
+        List<String> sent = new ArrayList<>(names);
+        long periods = 1 + Duration.ofNanos(System.nanoTime() - start).toSeconds() / 5;
+        names.stream()
+                .filter(it -> it.matches("SELECT \\w+\\.registry"))
+                .limit(2 * periods)
+                .forEach(sent::remove);
+        return sent.stream().sorted().toList();
     }
 
     @Override

@@ -37,7 +37,7 @@ public record CqlTraffic(Map<String, Count> tables) {
 
     /** What each node reads now and then, whatever its accounts do. */
     public Count ofNodes() {
-        return of("grant_key");
+        return of("grant_key").plus(of("registry"));
     }
 
     public Count of(String table) {
