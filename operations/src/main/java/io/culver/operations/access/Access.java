@@ -155,15 +155,21 @@ public final class Access {
             case GroupName group when !has(caller, group.identifier()) ->
                     throw new MailException(
                             MailError.NO_SUCH_ACCOUNT, "no such group in your domains: " + group);
-            case DomainName domain when !caller.has(domain) ->
-                    throw new MailException(
-                            MailError.NO_SUCH_ACCOUNT, "no such domain among yours: " + domain);
-            case GroupName _, DomainName _, Scoped _ -> {}
+            case DomainName domain -> requireDomain(caller, domain);
+            case GroupName _, Scoped _ -> {}
             default -> {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Fails with {@code NO_SUCH_ACCOUNT} unless the domain is one of the caller's. */
+    public static void requireDomain(Caller caller, DomainName domain) {
+        if (!caller.has(domain)) {
+            throw new MailException(
+                    MailError.NO_SUCH_ACCOUNT, "no such domain among yours: " + domain);
+        }
     }
 
     private LoginName accountBehind(AccountOrSession either, Services on) {

@@ -84,7 +84,7 @@ final class AccountFile {
      * @param domain the domain of names without one, if their line has none either; may be empty
      * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
      */
-    static AccountFile of(byte[] octets, String name, String domain) {
+    static AccountFile of(ListFile.Source octets, String name, String domain) throws IOException {
         return new AccountFile(ListFile.of(octets, name, COLUMNS), domain);
     }
 

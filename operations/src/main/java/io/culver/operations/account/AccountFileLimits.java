@@ -2,11 +2,14 @@ package io.culver.operations.account;
 
 /** The bounds of files of accounts. */
 final class AccountFileLimits {
-    /** A node has the whole file in memory. Enough for 200,000 accounts with long hashes. */
+    /** Of a preview, and of all files over HTTP. Enough for 200,000 accounts with long hashes. */
     static final int OCTETS = 32 << 20;
 
-    /** A node remembers the names of each line, to find those that occur twice. */
+    /** Of the same files. A preview remembers all names, to find those that occur twice. */
     static final int LINES = 250_000;
+
+    /** Names and domains that other work remembers. Of later ones, the store knows enough. */
+    static final int REMEMBERED = LINES;
 
     /** Lines that are worked on at once: each waits for the store most of the time. */
     static final int AT_ONCE = 100;

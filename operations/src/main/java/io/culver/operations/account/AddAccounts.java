@@ -44,8 +44,8 @@ public record AddAccounts(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
         @Argument(option = "--from", label = "FILE", text = Selection.FROM)
                 Optional<StoredFile> from,
-        @Argument(option = "--domain", label = "DOMAIN", text = Selection.DOMAIN)
-                Optional<DomainName> domain,
+        @Argument(option = "--domain", label = "DOMAIN", mayBeEmpty = true, text = Selection.DOMAIN)
+                Optional<DomainSpelling> domain,
         @Argument(option = "--password", text = "The new password.") Optional<Secret> password,
         @Argument(option = "--hash", label = "HASH", text = Selection.HASH) Optional<Secret> hash,
         @Argument(
@@ -115,7 +115,7 @@ public record AddAccounts(
         return new AddAccounts(
                 Optional.empty(),
                 Optional.of(from),
-                domain,
+                domain.map(it -> new DomainSpelling(it.value())),
                 Optional.empty(),
                 Optional.empty(),
                 false,

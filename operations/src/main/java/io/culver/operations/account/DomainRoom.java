@@ -26,6 +26,9 @@ final class DomainRoom {
             return Optional.empty();
         }
         if (!ledgers.containsKey(domain.get())) {
+            if (ledgers.size() > AccountFileLimits.REMEMBERED) {
+                ledgers.clear(); // more than a preview has: the store has counted these lines
+            }
             ledgers.putIfAbsent(domain.get(), domains.find(domain.get()));
         }
         return take(domain.get(), Share.of(account.quota()));

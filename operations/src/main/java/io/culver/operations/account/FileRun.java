@@ -2,7 +2,6 @@ package io.culver.operations.account;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.mailbox.owner.Parallel;
-import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -12,7 +11,6 @@ import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.StoredFiles;
 import io.culver.transfer.InvalidInputException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -64,6 +62,11 @@ final class FileRun implements AccountFile.Visitor {
             return false;
         }
 
+        /** Whether it changes nothing, and so must remember all lines. */
+        default boolean isPreview() {
+            return false;
+        }
+
         /** Called for each line that is refused after it was read. */
         void refused(LoginName account, String reason);
     }
@@ -86,11 +89,16 @@ final class FileRun implements AccountFile.Visitor {
     static FileOutcome run(
             Services on,
             StoredFile file,
-            Optional<DomainName> domain,
+            Optional<DomainSpelling> domain,
             Step step,
             Consumer<FileOutcome> progress) {
         try (var refusals = new Refusals(on)) {
-            AccountFile accounts = read(on.get(StoredFiles.class), file, domain);
+            AccountFile accounts =
+                    read(
+                            on.get(StoredFiles.class),
+                            file,
+                            domain,
+                            step.isPreview() || !on.caller().isOperator());
             var run = new FileRun(on, step, refusals, accounts.lines(), progress);
             accounts.visit(run);
             run.takeWaiting();
@@ -102,25 +110,24 @@ final class FileRun implements AccountFile.Visitor {
         }
     }
 
-    private static AccountFile read(StoredFiles files, StoredFile file, Optional<DomainName> domain)
+    private static AccountFile read(
+            StoredFiles files, StoredFile file, Optional<DomainSpelling> domain, boolean isLimited)
             throws IOException {
         StoredFiles.Entry entry = files.describe(file);
         String name = entry.name().isEmpty() ? "the file" : entry.name();
-        if (entry.size() > AccountFileLimits.OCTETS) {
+        if (isLimited && entry.size() > AccountFileLimits.OCTETS) {
             throw tooBig(name, (AccountFileLimits.OCTETS >> 20) + " MiB");
         }
-        try (InputStream octets = files.open(file)) {
-            var accounts =
-                    AccountFile.of(
-                            octets.readAllBytes(), name, domain.map(DomainName::value).orElse(""));
-            if (accounts.lines() > AccountFileLimits.LINES) {
-                throw tooBig(name, AccountFileLimits.LINES + " lines");
-            }
-            if (accounts.countRows() == 0) {
-                throw new InvalidInputException("no accounts in " + name);
-            }
-            return accounts;
+        var accounts =
+                AccountFile.of(
+                        () -> files.open(file), name, domain.map(DomainSpelling::value).orElse(""));
+        if (isLimited && accounts.lines() > AccountFileLimits.LINES) {
+            throw tooBig(name, AccountFileLimits.LINES + " lines");
         }
+        if (accounts.countRows() == 0) {
+            throw new InvalidInputException("no accounts in " + name);
+        }
+        return accounts;
     }
 
     private static MailException tooBig(String name, String limit) {

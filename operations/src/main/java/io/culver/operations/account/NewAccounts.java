@@ -2,6 +2,8 @@ package io.culver.operations.account;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.password.HashSchemes;
+import io.culver.accounts.password.Passwords;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -57,6 +59,11 @@ final class NewAccounts implements FileRun.Step {
         return existed.get();
     }
 
+    @Override
+    public boolean isPreview() {
+        return isPreview;
+    }
+
     /** The last places of a domain go to the first lines, as the preview has said. */
     @Override
     public boolean mustWait(NewAccount account) {
@@ -73,7 +80,7 @@ final class NewAccounts implements FileRun.Step {
                 Stream.concat(Stream.of(account.login()), account.aliases().stream()).toList();
         names.forEach(it -> on.get(Access.class).requireAccount(on.caller(), it, true));
         Earlier same = earlier.get(key(account.login()));
-        if (same != null && same.credential().equals(account.credential())) {
+        if (same != null && isSame(same.credential(), account.credential())) {
             existed.incrementAndGet();
             return;
         }
@@ -83,8 +90,23 @@ final class NewAccounts implements FileRun.Step {
             return;
         }
         added.incrementAndGet();
-        names.forEach(it -> earlier.put(key(it), new Earlier(line, account.credential())));
+        if (isPreview || earlier.size() < AccountFileLimits.REMEMBERED) {
+            names.forEach(it -> earlier.put(key(it), new Earlier(line, account.credential())));
+        }
         log(account.login(), "");
+    }
+
+    /** As the store would compare them, if it had the first one. */
+    private boolean isSame(Credential first, Credential second) {
+        Credential later = HashSchemes.unwrap(second);
+        return switch (HashSchemes.unwrap(first)) {
+            case Credential.Hash(var written) ->
+                    on.get(Passwords.class).isSame(HashSchemes.accept(written), later);
+            case Credential.Password password -> {
+                Passwords.check(later);
+                yield later instanceof Credential.Hash || later.equals(password);
+            }
+        };
     }
 
     private boolean wouldAdd(NewAccount account) {

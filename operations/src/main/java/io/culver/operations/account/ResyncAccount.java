@@ -1,6 +1,5 @@
 package io.culver.operations.account;
 
-import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -13,6 +12,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.WrongUsage;
+import io.culver.operations.upkeep.ChosenAccounts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -82,31 +82,33 @@ public record ResyncAccount(
         var resynced = new AtomicLong();
         var skipped = new AtomicLong();
         List<Skipped> named = new ArrayList<>();
-        on.accounts()
-                .forEach(entry -> {
-                    Optional<Skipped> refusal = resync(entry, on);
-                    (refusal.isEmpty() ? resynced : skipped).incrementAndGet();
-                    refusal.filter(_ -> named.size() < NAMED).ifPresent(named::add);
-                    progress.accept(
-                            new Resynced(
-                                    resynced.get(),
-                                    Optional.of(entry.login()).filter(_ -> refusal.isEmpty()),
-                                    skipped.get(),
-                                    List.of()));
-                });
+        new ChosenAccounts(account, all)
+                .forEach(
+                        on,
+                        Optional.empty(),
+                        name -> {
+                            Optional<Skipped> refusal = resync(name, on);
+                            (refusal.isEmpty() ? resynced : skipped).incrementAndGet();
+                            refusal.filter(_ -> named.size() < NAMED).ifPresent(named::add);
+                            progress.accept(
+                                    new Resynced(
+                                            resynced.get(),
+                                            Optional.of(name).filter(_ -> refusal.isEmpty()),
+                                            skipped.get(),
+                                            List.of()));
+                        });
         return new Resynced(resynced.get(), Optional.empty(), skipped.get(), named);
     }
 
-    private Optional<Skipped> resync(DirectoryEntry entry, Services on) {
-        Audit audit = audit().withAccount(entry.login());
+    private Optional<Skipped> resync(LoginName name, Services on) {
+        Audit audit = audit().withAccount(name);
         try {
-            on.get(MailSettings.class).renewUidValidity(entry.login());
+            on.get(MailSettings.class).renewUidValidity(name);
             audit.log(on.caller(), "");
             return Optional.empty();
         } catch (MailException e) {
             audit.log(on.caller(), e.error().name());
-            return Optional.of(
-                    new Skipped(entry.login(), e.error(), String.valueOf(e.getMessage())));
+            return Optional.of(new Skipped(name, e.error(), String.valueOf(e.getMessage())));
         }
     }
 

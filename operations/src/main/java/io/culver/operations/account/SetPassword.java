@@ -1,7 +1,6 @@
 package io.culver.operations.account;
 
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -42,8 +41,8 @@ public record SetPassword(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
         @Argument(option = "--from", label = "FILE", text = Selection.FROM)
                 Optional<StoredFile> from,
-        @Argument(option = "--domain", label = "DOMAIN", text = Selection.DOMAIN)
-                Optional<DomainName> domain,
+        @Argument(option = "--domain", label = "DOMAIN", mayBeEmpty = true, text = Selection.DOMAIN)
+                Optional<DomainSpelling> domain,
         @Argument(option = "--password", text = "The new password.") Optional<Secret> password,
         @Argument(option = "--hash", label = "HASH", text = Selection.HASH) Optional<Secret> hash,
         @Argument(

@@ -25,6 +25,9 @@ public @interface Argument {
     /** Whether the command line has it, too. One that it lacks must not be required. */
     boolean isInCommand() default true;
 
+    /** Whether the command line takes an empty value as none. */
+    boolean mayBeEmpty() default false;
+
     /** Its help text. */
     String text();
 

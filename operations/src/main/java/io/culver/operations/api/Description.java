@@ -41,7 +41,9 @@ public @interface Description {
     /** Whether its command has {@code --units}. See {@link Output#hasUnits}. */
     boolean units() default false;
 
-    /** Whether only the console calls it. Then it has neither a command nor a route. */
+    /**
+     * Whether only the console or another command calls it. Then it has no command and no route.
+     */
     boolean isForConsole() default false;
 
     /** Whether it can take minutes instead of seconds. */

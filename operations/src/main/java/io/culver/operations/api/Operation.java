@@ -1,5 +1,6 @@
 package io.culver.operations.api;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -34,6 +35,14 @@ public interface Operation<R extends Record> {
      */
     default Operation<R> forJson() {
         return this;
+    }
+
+    /**
+     * What the command of a {@link Paged} operation runs if each page costs as much as all: an
+     * operation that reports all pages as its progress.
+     */
+    default Optional<Operation<R>> streamed() {
+        return Optional.empty();
     }
 
     /** Shows the result, in the process of the command. */

@@ -21,6 +21,11 @@ public interface Paged {
 
     Optional<Integer> limit();
 
+    /** Whether the command prints each page as it comes. Otherwise it joins all, to sort them. */
+    default boolean printsEachPage() {
+        return false;
+    }
+
     /** Fails with {@code INVALID} if the limit is out of range. */
     default int pageSize() {
         int size = limit().orElse(100);

@@ -27,21 +27,22 @@ public final class Pages {
 
     /** One result, with the lists of all pages and the other fields of the last one. */
     public static <R extends Record> R joined(Operation<R> first, Function<Operation<R>, R> run) {
-        Class<R> type = OperationType.resultOf(first);
+        return joined(OperationType.resultOf(first), pages -> forEach(first, run, pages));
+    }
+
+    /** The same for pages that a source passes on. */
+    public static <R extends Record> R joined(Class<R> type, Consumer<Consumer<R>> source) {
         List<Field> fields = Field.allOf(type);
         List<List<Object>> values =
                 fields.stream().<List<Object>>map(_ -> new ArrayList<>()).toList();
-        forEach(
-                first,
-                run,
-                page -> {
-                    for (int i = 0; i < fields.size(); i++) {
-                        if (!fields.get(i).isList()) {
-                            values.get(i).clear();
-                        }
-                        values.get(i).addAll(fields.get(i).values(page));
-                    }
-                });
+        source.accept(page -> {
+            for (int i = 0; i < fields.size(); i++) {
+                if (!fields.get(i).isList()) {
+                    values.get(i).clear();
+                }
+                values.get(i).addAll(fields.get(i).values(page));
+            }
+        });
         return Field.newRecord(type, values);
     }
 

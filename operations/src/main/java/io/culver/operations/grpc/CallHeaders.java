@@ -16,6 +16,9 @@ final class CallHeaders {
     /** The address and port of the HTTP client, with a space between them. */
     static final Metadata.Key<String> CLIENT = key("culver-client");
 
+    /** The version of the results that the caller reads: 2. See {@link EarlierResults}. */
+    static final Metadata.Key<String> RESULTS = key("culver-results");
+
     private CallHeaders() {}
 
     private static Metadata.Key<String> key(String name) {

@@ -47,6 +47,7 @@ import java.util.function.Function;
 /** The gRPC service {@code culver.mailbox.v1.Operations}. Every operation passes through here. */
 public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBase {
     private static final Context.Key<AuditedCall> CALL = Context.key("operation");
+    private static final Context.Key<Boolean> IS_EARLIER = Context.key("earlier command line");
 
     /** Of the name of an unknown operation, in an error. */
     private static final int NAME_LENGTH = 100;
@@ -107,7 +108,15 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                                         CallHeaders.client(headers).or(() -> peer),
                                         () -> callers.apply(headers));
                         return Contexts.interceptCall(
-                                Context.current().withValue(CALL, audited), call, headers, next);
+                                Context.current()
+                                        .withValues(
+                                                CALL,
+                                                audited,
+                                                IS_EARLIER,
+                                                !headers.containsKey(CallHeaders.RESULTS)),
+                                call,
+                                headers,
+                                next);
                     }
                 });
     }
@@ -157,9 +166,13 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                     .setTask(on.get(TaskStarter.class).start(operation, on))
                     .build();
         }
+        Consumer<Record> progress = it -> out.accept(progress(call, operation, it, on));
+        boolean isEarlier = IS_EARLIER.get() && on.caller().isOperator();
         Record result =
                 on.onBehalf(() ->
-                        operation.run(on, it -> out.accept(progress(call, operation, it, on))));
+                        isEarlier
+                                ? EarlierResults.run(operation, on, progress)
+                                : operation.run(on, progress::accept));
         return response(operation, result, on);
     }
 

@@ -27,6 +27,7 @@ public record ListAccounts(
         @Argument(
                         option = "--domain",
                         label = "DOMAIN",
+                        mayBeEmpty = true,
                         text = "Only accounts of this domain, such as example.org.")
                 Optional<DomainName> domain,
         @Argument(option = "--disabled", text = "Only accounts that are disabled.")

@@ -88,7 +88,8 @@ public record ListHeldLogins() implements Operation<ListHeldLogins.Listed> {
                     it.delay().plusMillis(999).toSeconds());
         }
         if (listed.silentNodes() > 0) {
-            out.failure(listed.silentNodes() + " mailbox nodes did not respond");
+            out.note(listed.silentNodes() + " mailbox nodes did not respond");
+            out.fails();
         }
     }
 

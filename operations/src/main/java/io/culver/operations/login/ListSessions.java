@@ -47,9 +47,6 @@ public record ListSessions(
         @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
         implements Operation<ListSessions.Listed>, Paged {
 
-    /** The command reads all pages, and each page queries all front ends. About 1.5 MB. */
-    private static final int OPERATORS_PAGE = 5_000;
-
     /**
      * A page, with its oldest session first.
      *
@@ -83,7 +80,7 @@ public record ListSessions(
         Optional<AccountId> only =
                 account.map(on.accounts()::find)
                         .or(() -> caller.account().filter(_ -> !caller.isAdministrator()));
-        int size = caller.isOperator() && pageSize() == MOST ? OPERATORS_PAGE : pageSize();
+        int size = pageSize();
         Instant now = on.get(Clock.class).instant();
         NavigableMap<String, Session> page = new TreeMap<>();
         Consumer<OpenSession> add =
@@ -111,7 +108,13 @@ public record ListSessions(
                 hasMore ? Optional.of(page.lastKey()) : Optional.empty());
     }
 
-    private static Session session(OpenSession it, Instant now) {
+    /** Each page queries all front ends. */
+    @Override
+    public Optional<Operation<Listed>> streamed() {
+        return Optional.of(new StreamSessions(account));
+    }
+
+    static Session session(OpenSession it, Instant now) {
         LoginClient client = it.client();
         return new Session(
                 it.name(),

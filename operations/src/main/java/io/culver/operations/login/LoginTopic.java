@@ -22,6 +22,7 @@ public final class LoginTopic implements Topic {
                 new OperationType(ListHeldLogins.class),
                 new OperationType(ListLogins.class),
                 new OperationType(ListSessions.class),
+                new OperationType(StreamSessions.class),
                 new OperationType(ReleaseLogins.class),
                 new OperationType(RemoveSecondFactor.class),
                 new OperationType(RevokeAppPassword.class),

@@ -37,7 +37,8 @@ public record ReleaseLogins(
     public void print(Released result, Output out) {
         out.line("%s %s", target, result.released() ? "released" : "had no wrong passwords");
         if (result.silentNodes() > 0) {
-            out.failure(result.silentNodes() + " mailbox nodes did not respond");
+            out.note(result.silentNodes() + " mailbox nodes did not respond");
+            out.fails();
         }
     }
 }

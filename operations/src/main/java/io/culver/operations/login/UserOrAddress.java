@@ -17,6 +17,9 @@ public record UserOrAddress(String value) implements TextValue, Scoped {
     private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|[0-9a-fA-F:.]*:.*");
 
     public UserOrAddress {
+        if (value.isEmpty()) {
+            throw new IllegalArgumentException("give a login name or an address");
+        }
         var _ = counted(value);
     }
 

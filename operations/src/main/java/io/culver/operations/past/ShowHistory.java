@@ -81,6 +81,11 @@ public record ShowHistory(
     }
 
     @Override
+    public boolean printsEachPage() {
+        return true;
+    }
+
+    @Override
     public void print(Changes page, Output out) {
         page.changes()
                 .forEach(it -> out.line("%s%s", it.text(), sessions ? it.by().sessionText() : ""));

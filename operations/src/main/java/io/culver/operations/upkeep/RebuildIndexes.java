@@ -53,7 +53,9 @@ public record RebuildIndexes(
         result.latest()
                 .ifPresent(it -> {
                     if (it.ended()) {
-                        out.line("%s: rebuilt (%d messages)", it.account(), it.messages());
+                        out.line(
+                                "%s: rebuilt (%d messages)",
+                                account.orElse(it.account()), it.messages());
                     } else {
                         out.progress(
                                 "%s: %d of %d messages"

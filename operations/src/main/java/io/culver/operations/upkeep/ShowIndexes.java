@@ -114,17 +114,17 @@ public record ShowIndexes(
                             () ->
                                     out.line(
                                             "%s: index: none on its node yet; the account has %d changes",
-                                            it.account(), it.changes()));
+                                            name(it), it.changes()));
             out.line(
                     "%s: copy: %s",
-                    it.account(), it.copy().map(copy -> text(copy, it.changes())).orElse("none"));
+                    name(it), it.copy().map(copy -> text(copy, it.changes())).orElse("none"));
         }
     }
 
-    private static void print(Status status, SearchUpkeep.Index index, Output out) {
+    private void print(Status status, SearchUpkeep.Index index, Output out) {
         out.line(
                 "%s: index: up to change %d of %d, %d messages, %s in %d files",
-                status.account(),
+                name(status),
                 index.change(),
                 status.changes(),
                 index.messages(),
@@ -138,10 +138,15 @@ public record ShowIndexes(
                             .toList();
             out.line(
                     "%s: attached documents without all of their text: %d (%s)",
-                    status.account(),
+                    name(status),
                     index.skippedDocuments(),
                     reasons.isEmpty() ? "reasons unknown" : String.join(", ", reasons));
         }
+    }
+
+    /** The argument is printed as it was typed. */
+    private LoginName name(Status status) {
+        return account.orElse(status.account());
     }
 
     private static String text(SearchUpkeep.Copy copy, long changes) {

@@ -43,17 +43,18 @@ public record Verified(
             boolean ended) {}
 
     /**
+     * @param given the argument, which is printed as it was typed
      * @param counts what a step has read, in words
      */
-    void print(Output out, Function<Step, String> counts) {
+    void print(Output out, Optional<LoginName> given, Function<Step, String> counts) {
         latest.ifPresent(it -> {
             if (it.found().isPresent()) {
-                out.line("%s: %s", it.account(), it.found().get());
+                out.line("%s: %s", given.orElse(it.account()), it.found().get());
                 out.fails();
             } else if (it.ended()) {
                 out.line(
                         "%s: %s (%s)",
-                        it.account(),
+                        given.orElse(it.account()),
                         it.differences() == 0 ? "sound" : it.differences() + " differences",
                         counts.apply(it));
             } else {

@@ -76,6 +76,6 @@ public record VerifyAccounts(
 
     @Override
     public void print(Verified result, Output out) {
-        result.print(out, it -> it.entries() + " entries, " + it.messages() + " messages");
+        result.print(out, account, it -> it.entries() + " entries, " + it.messages() + " messages");
     }
 }

@@ -67,6 +67,7 @@ public record VerifyIndexes(
     public void print(Verified result, Output out) {
         result.print(
                 out,
+                account,
                 it -> it.messages() + " messages, " + it.expunged() + " more that are expunged");
     }
 }

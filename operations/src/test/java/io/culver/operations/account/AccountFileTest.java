@@ -8,6 +8,7 @@ import io.culver.model.LoginName;
 import io.culver.model.NewAccount;
 import io.culver.model.NewAccount.Credential;
 import io.culver.transfer.InvalidInputException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -158,7 +159,7 @@ class AccountFileTest {
 
     private List<String> read(String text, Charset encoding, String domain) throws IOException {
         List<String> read = new ArrayList<>();
-        AccountFile.of(text.getBytes(encoding), "accounts", domain)
+        AccountFile.of(() -> new ByteArrayInputStream(text.getBytes(encoding)), "accounts", domain)
                 .visit(
                         new AccountFile.Visitor() {
                             @Override

@@ -167,6 +167,21 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    void takesAPasswordAndItsHashAsTheSameAccount() throws IOException {
+        StoredFile file =
+                upload(
+                        client,
+                        "account,password,hash\nada,secret,\nada,,%1$s\nbob,,%1$s\nbob,secret,\nbob,other,\n"
+                                .formatted(HASH));
+
+        Added preview = add(file, true);
+
+        assertEquals(List.of(2L, 2L), List.of(preview.added(), preview.existed()));
+        assertEquals(List.of("6 ALREADY_EXISTS"), refusals(preview));
+        assertEquals(preview, add(file, false));
+    }
+
+    @Test
     void givesTheLastPlacesOfADomainToTheFirstLines() throws IOException {
         var settings = new DomainSettings("", Map.of(), Optional.of(20L), Optional.empty());
         node.services().get(HostedDomains.class).add(new DomainName("a.example"), settings);
@@ -208,6 +223,62 @@ class FilesOfAccountsTest {
         assertFails(MailError.TOO_BIG, () -> add(manyLines, false));
         assertFails(MailError.TOO_BIG, () -> add(large, false));
         assertEquals(0, accounts());
+    }
+
+    @Test
+    void takesFilesOfAnySizeFromTheOperator() throws IOException {
+        String comment = "#" + "x".repeat(140) + "\n";
+        String half = comment.repeat(AccountFileLimits.LINES / 2);
+        StoredFile file =
+                upload(client, "account,hash\n" + half + "ada,*\n" + half + "a b,*\nbob,*\n");
+
+        Added added = node.run(AddAccounts.of(file, Optional.empty(), false));
+
+        assertEquals(2, added.added());
+        assertEquals(List.of("250003 INVALID"), refusals(added));
+        var passwords =
+                new SetPassword(
+                        Optional.empty(),
+                        Optional.of(file),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty(),
+                        false,
+                        Optional.empty());
+        assertEquals(2, node.run(passwords).changed());
+        assertFails(
+                MailError.TOO_BIG, () -> node.run(AddAccounts.of(file, Optional.empty(), true)));
+    }
+
+    @Test
+    void refusesARowWithoutEndBeforeItFillsTheMemory() throws IOException {
+        StoredFile file = upload(client, "account,hash\nada,*\nbob," + "x".repeat(33 << 20));
+
+        MailException failure =
+                assertFails(
+                        MailError.INVALID,
+                        () -> node.run(AddAccounts.of(file, Optional.empty(), false)));
+
+        assertEquals(
+                "accounts.csv has a row of more than 32 MiB: a quote may not be closed",
+                failure.getMessage());
+        assertFalse(node.has("ada"));
+    }
+
+    @Test
+    @Tag("proof")
+    void addsMoreAccountsThanItRemembers() throws IOException {
+        int count = AccountFileLimits.REMEMBERED + 1_000;
+        var text = new StringBuilder("account,hash\n");
+        for (int i = 1; i <= count; i++) {
+            text.append("ada@d").append(i).append(".example,*\n");
+        }
+        text.append("ada@d%1$d.example,*\nada@d%1$d.example,%2$s\n".formatted(count, HASH));
+
+        Added added = node.run(AddAccounts.of(upload(client, text), Optional.empty(), false));
+
+        assertEquals(List.of((long) count, 1L), List.of(added.added(), added.existed()));
+        assertEquals(List.of((count + 3) + " ALREADY_EXISTS"), refusals(added));
     }
 
     @Test

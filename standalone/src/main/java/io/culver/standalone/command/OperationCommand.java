@@ -3,6 +3,7 @@ package io.culver.standalone.command;
 import io.culver.model.GroupName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptText;
+import io.culver.operations.account.SetPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.AsksForPassword;
 import io.culver.operations.api.Field;
@@ -59,6 +60,9 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     /** The text of each value that was parsed, which may have been normalized. */
     private final IdentityHashMap<Object, Object> typed = new IdentityHashMap<>();
+
+    /** By the names of their files: a pipe can be read only once. */
+    private final Map<String, ScriptText> scripts = new HashMap<>();
 
     private final PasswordOption password = new PasswordOption();
 
@@ -203,6 +207,15 @@ final class OperationCommand implements Callable<Integer>, Output {
     private <R extends Record> void run(OperationsClient client, Operation<R> operation) {
         if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
+        } else if (operation.streamed().isPresent()) {
+            Operation<R> streamed = operation.streamed().get();
+            operation.print(
+                    Pages.joined(
+                            OperationType.resultOf(operation),
+                            pages -> client.follow(streamed, pages)),
+                    this);
+        } else if (operation instanceof Paged list && list.printsEachPage()) {
+            Pages.forEach(operation, client::run, it -> operation.print(it, this));
         } else if (operation instanceof Paged) {
             operation.print(
                     Pages.joined(isJson() ? operation.forJson() : operation, client::run), this);
@@ -233,7 +246,10 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     private List<?> values(Field field, Function<Path, StoredFile> files) {
         if (isPassword(field)) {
-            return password.given().stream().toList();
+            boolean isRemoval =
+                    type.record() == SetPassword.class
+                            && spec.commandLine().getParseResult().hasMatchedOption("--none");
+            return isRemoval ? List.of() : password.given().stream().toList(); // scripts give both
         }
         ArgSpec argument = arguments.get(field.name());
         if (argument == null) {
@@ -242,6 +258,8 @@ final class OperationCommand implements Callable<Integer>, Output {
         List<?> given =
                 switch (argument.<Object>getValue()) {
                     case null -> List.of();
+                    case String text when text.isEmpty() && field.argument().mayBeEmpty() ->
+                            List.of();
                     case List<?> many -> many;
                     case Object one -> List.of(one);
                 };
@@ -263,7 +281,7 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     private Object parse(Field field, String text) {
         if (field.type() == ScriptText.class) {
-            return script(Path.of(text));
+            return scripts.computeIfAbsent(text, it -> script(Path.of(it)));
         }
         String name =
                 field.argument().option().isEmpty() ? label(field) : field.argument().option();
@@ -305,12 +323,23 @@ final class OperationCommand implements Callable<Integer>, Output {
 
     @Override
     public void notes(StoredFile file) {
-        var text = new ByteArrayOutputStream();
+        var line = new ByteArrayOutputStream();
         try (AdministrationClient connection = RunningService.connect(spec)) {
-            new OperationsClient(connection.channel()).download(file.value()).writeTo(text);
+            new OperationsClient(connection.channel())
+                    .download(file.value())
+                    .pieces()
+                    .forEach(piece -> {
+                        for (byte octet : piece.toArray()) {
+                            if (octet == '\n') {
+                                note(line.toString(StandardCharsets.UTF_8));
+                                line.reset();
+                            } else {
+                                line.write(octet);
+                            }
+                        }
+                    });
             var _ = connection.run(new DeleteFile(file.value()));
         }
-        text.toString(StandardCharsets.UTF_8).lines().forEach(this::note);
     }
 
     @Override

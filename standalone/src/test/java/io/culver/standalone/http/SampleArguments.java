@@ -2,6 +2,7 @@ package io.culver.standalone.http;
 
 import io.culver.http.api.Route;
 import io.culver.model.DomainName;
+import io.culver.model.DomainSpelling;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.operations.api.AccountOrSession;
@@ -54,6 +55,7 @@ final class SampleArguments {
                     AccountOrSession.class,
                     GroupName.class,
                     DomainName.class,
+                    DomainSpelling.class,
                     Grantee.class,
                     UserOrAddress.class);
 
@@ -94,9 +96,10 @@ final class SampleArguments {
     /** Arguments of the own domain, with this value for one of them. */
     Map<String, Object> with(Route route, Field field, Object value) {
         Map<String, Object> arguments = own(route, TwoDomains.ADA);
-        if (field.type() == DomainName.class
-                && route.file().isPresent()) { // the domain of a file's names
-            arguments = new LinkedHashMap<>(Map.of(route.file().get().name(), domains.upload()));
+        if (field.type() == DomainSpelling.class) { // the domain of a file's names
+            arguments =
+                    new LinkedHashMap<>(
+                            Map.of(route.file().orElseThrow().name(), domains.upload()));
         }
         arguments.put(field.name(), asArgument(field, value));
         return arguments;
@@ -109,7 +112,7 @@ final class SampleArguments {
     private Object value(Field field, String account) {
         Class<?> type = field.type();
         if (NAMES.contains(type)) {
-            return type == DomainName.class
+            return type == DomainName.class || type == DomainSpelling.class
                     ? TwoDomains.OWN
                     : type == GroupName.class
                             ? "staff@" + TwoDomains.OWN
@@ -150,7 +153,7 @@ final class SampleArguments {
             case "AccountOrSession" ->
                     Stream.concat(accounts.stream(), Stream.of(domains.otherSession)).toList();
             case "GroupName" -> List.of("herd@" + TwoDomains.OTHER, "herd");
-            case "DomainName" -> List.of(TwoDomains.OTHER);
+            case "DomainName", "DomainSpelling" -> List.of(TwoDomains.OTHER);
             default -> List.of(domains.otherTask);
         };
     }
@@ -159,6 +162,8 @@ final class SampleArguments {
     static Object missing(Field field) {
         return field.name().equals("task")
                 ? 987_654_321
-                : field.type() == DomainName.class ? "none.example" : "none@" + TwoDomains.OTHER;
+                : field.type() == DomainName.class || field.type() == DomainSpelling.class
+                        ? "none.example"
+                        : "none@" + TwoDomains.OTHER;
     }
 }

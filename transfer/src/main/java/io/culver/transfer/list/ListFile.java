@@ -1,7 +1,12 @@
 package io.culver.transfer.list;
 
 import io.culver.transfer.InvalidInputException;
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackReader;
+import java.io.Reader;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +16,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,12 +50,32 @@ public final class ListFile {
     /** Also no-break and zero-width spaces, which come with text from web pages. */
     private static final Pattern PADDING = Pattern.compile("^[\\s\\h\\u200B]+|[\\s\\h\\u200B]+$");
 
-    private final String text;
-    private final Columns columns;
+    /** The characters at the beginning by which the format is recognized. */
+    private static final int HEAD_LENGTH = 1 << 20;
 
-    private ListFile(String text, Columns columns) {
-        this.text = text;
+    private final Source source;
+    private final String name;
+    private final Columns columns;
+    private final String head;
+    private final long lines;
+
+    private ListFile(Source source, String name, Columns columns) throws IOException {
+        this.source = source;
+        this.name = name;
         this.columns = columns;
+        var first = new StringBuilder();
+        lines =
+                scanLines((_, line) -> {
+                    if (first.length() < HEAD_LENGTH) {
+                        first.append(line).append('\n');
+                    }
+                });
+        head = first.toString();
+    }
+
+    /** The octets of a file, which are read several times. */
+    public interface Source {
+        InputStream open() throws IOException;
     }
 
     /** The values of a line by their columns. */
@@ -89,17 +115,18 @@ public final class ListFile {
      * @throws InvalidInputException if the file is in neither UTF-8 nor UTF-16
      */
     public static ListFile read(Path file, Columns columns) throws IOException {
-        return new ListFile(TextFile.decode(Files.readAllBytes(file), file), columns);
+        byte[] octets = Files.readAllBytes(file); // a pipe can be read only once
+        return of(() -> new ByteArrayInputStream(octets), file.toString(), columns);
     }
 
-    /** As {@link #read}, for a file that was uploaded. */
-    public static ListFile of(byte[] octets, String name, Columns columns) {
-        return new ListFile(TextFile.decode(octets, name), columns);
+    /** As {@link #read}, but the file may be larger than the memory. */
+    public static ListFile of(Source source, String name, Columns columns) throws IOException {
+        return new ListFile(source, name, columns);
     }
 
     /** The number of lines, from which the progress can be computed. */
     public long lines() {
-        return text.lines().count();
+        return lines;
     }
 
     /**
@@ -109,29 +136,41 @@ public final class ListFile {
      *     needs one, or a quote is not closed
      */
     public void visit(Visitor visitor) throws IOException {
-        if (text.stripLeading().startsWith("[")) {
+        if (head.stripLeading().startsWith("[")) {
             throw new InvalidInputException("a JSON array: write each object on a line of its own");
         }
-        if (text.stripLeading().startsWith("{")) {
-            long number = 0;
-            for (String line : (Iterable<String>) text.lines()::iterator) {
-                number++;
-                if (!line.isBlank()) {
-                    visitJson(number, line, visitor);
-                }
-            }
+        if (head.stripLeading().startsWith("{")) {
+            var _ =
+                    scanLines((number, line) -> {
+                        if (!line.isBlank()) {
+                            visitJson(number, line, visitor);
+                        }
+                    });
         } else {
             visitCsv(visitor);
         }
+    }
+
+    /** Passes on each line with its number, and returns how many there are. */
+    private long scanLines(BiConsumer<Long, String> consumer) throws IOException {
+        long number = 0;
+        try (var text = new TextReader(source.open(), name);
+                var reader = new BufferedReader(text)) {
+            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
+                text.endRow();
+                consumer.accept(++number, line);
+            }
+        }
+        return number;
     }
 
     private void visitJson(long number, String line, Visitor visitor) {
         Map<String, String> values = new HashMap<>();
         try {
             JsonLine.parse(line, ALIASES)
-                    .forEach((name, value) -> {
-                        if (values.put(columns.get(name), value) != null) {
-                            throw new InvalidInputException("two columns " + columns.get(name));
+                    .forEach((key, value) -> {
+                        if (values.put(columns.get(key), value) != null) {
+                            throw new InvalidInputException("two columns " + columns.get(key));
                         }
                     });
         } catch (InvalidInputException e) {
@@ -149,11 +188,11 @@ public final class ListFile {
                 return;
             }
         }
-        if (columns.needsHeader() && !text.isBlank()) {
+        if (columns.needsHeader() && !head.isBlank()) {
             throw noHeader();
         }
-        Matcher named = SEPARATOR_LINE.matcher(text);
-        Matcher first = FIRST_FIELD.matcher(text);
+        Matcher named = SEPARATOR_LINE.matcher(head);
+        Matcher first = FIRST_FIELD.matcher(head);
         String delimiter = named.find() ? named.group(1) : first.find() ? first.group(1) : ",";
         scan(delimiter, row -> visit(row, columns.names(), visitor));
     }
@@ -239,7 +278,6 @@ public final class ListFile {
      * spaces around values, which people write after commas, but not within quotes.
      */
     private void scan(String delimiter, Predicate<Cells> consumer) throws IOException {
-        String records = SEPARATOR_LINE.matcher(text).find() ? "#" + text : text;
         CSVFormat format =
                 CSVFormat.DEFAULT
                         .builder()
@@ -248,15 +286,26 @@ public final class ListFile {
                         .setIgnoreEmptyLines(true)
                         .setIgnoreSurroundingSpaces(true)
                         .get();
-        try (CSVParser parser = CSVParser.parse(records, format)) {
+        try (var text = new TextReader(source.open(), name);
+                CSVParser parser = CSVParser.parse(withoutSeparatorLine(text), format)) {
             Iterator<CSVRecord> rows = parser.iterator();
             while (hasNext(rows, parser.getCurrentLineNumber())) {
+                text.endRow();
                 var row = new Cells(parser.getCurrentLineNumber(), rows.next().toList());
                 if (!row.filled().isEmpty() && !consumer.test(row)) {
                     return;
                 }
             }
         }
+    }
+
+    /** Makes a comment of it, so that the numbers of the lines stay. */
+    private Reader withoutSeparatorLine(Reader text) throws IOException {
+        var records = new PushbackReader(text);
+        if (SEPARATOR_LINE.matcher(head).lookingAt()) {
+            records.unread('#');
+        }
+        return records;
     }
 
     private static boolean hasNext(Iterator<CSVRecord> rows, long line) {
