@@ -267,18 +267,30 @@ class FilesOfAccountsTest {
 
     @Test
     @Tag("proof")
-    void addsMoreAccountsThanItRemembers() throws IOException {
-        int count = AccountFileLimits.REMEMBERED + 1_000;
-        var text = new StringBuilder("account,hash\n");
+    void continuesBeyondTheNamesAndDomainsThatItRemembers() throws IOException {
+        int count = AccountFileLimits.REMEMBERED / 50 + 200;
+        int domains = AccountFileLimits.REMEMBERED + 2;
+        var text = new StringBuilder("account,hash,aliases\n");
         for (int i = 1; i <= count; i++) {
-            text.append("ada@d").append(i).append(".example,*\n");
+            text.append("u").append(i).append(",*,");
+            for (int alias = 0; alias < 49; alias++) {
+                text.append(" u").append(i).append('.').append(alias);
+            }
+            text.append('\n');
         }
-        text.append("ada@d%1$d.example,*\nada@d%1$d.example,%2$s\n".formatted(count, HASH));
+        text.append("u%1$d,*,\nu%1$d,%2$s,\n".formatted(count, HASH));
+        for (int i = 0; i < domains; i++) {
+            text.append("ada@d").append(i).append(".example,{OTP}x,\n");
+        }
+        text.append("last@a.example,*,\n");
 
         Added added = node.run(AddAccounts.of(upload(client, text), Optional.empty(), false));
 
-        assertEquals(List.of((long) count, 1L), List.of(added.added(), added.existed()));
-        assertEquals(List.of((count + 3) + " ALREADY_EXISTS"), refusals(added));
+        FileOutcome outcome = added.file().orElseThrow();
+        assertEquals(
+                List.of(count + 1L, 1L, domains + 1L),
+                List.of(added.added(), added.existed(), outcome.refused()));
+        assertTrue(outcome.refusals().getFirst().reason().startsWith("The login name is taken"));
     }
 
     @Test
