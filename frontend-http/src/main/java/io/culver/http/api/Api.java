@@ -9,13 +9,17 @@ import io.culver.http.web.Site;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Network;
+import io.culver.operations.access.ShowCaller;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.grpc.OperationsClient.Reply;
 import io.culver.operations.grpc.Replies;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -26,6 +30,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,6 +48,7 @@ public final class Api implements Site {
     private final Backend backend;
     private final CallRates byToken;
     private final CallRates wrongTokens;
+    private final Semaphore largeCalls = new Semaphore(HttpLimits.LARGE_CALLS);
 
     /** Limits each token to this many calls a second. */
     public Api(Backend backend, int callsPerSecond, Clock clock) {
@@ -94,34 +100,73 @@ public final class Api implements Site {
                     .with("Allow", method);
         }
         if (route != null) {
-            return call(route, arguments(route, request, client), client);
+            return method.equals("GET")
+                    ? call(route, QueryArguments.toJson(route.type(), request.query()), client)
+                    : post(route, request, client);
         }
         return method.equals("GET")
                 ? download(request, client)
                 : Response.of(
                         200,
                         Json.TYPE,
-                        Json.write(Json.object("file", upload(request, "name", client)), false));
+                        Json.write(
+                                Json.object(
+                                        "file", upload(request, "name", request.body(), client)),
+                                false));
     }
 
-    private static String arguments(Route route, Request request, OperationsClient client) {
-        if (request.method().equals("GET")) {
-            return QueryArguments.toJson(route.type(), request.query());
-        }
-        Optional<String> file =
-                route.file()
-                        .map(Field::name)
-                        .filter(it ->
-                                request.query().containsKey(it)
-                                        || request.header("content-type")
-                                                .filter(NO_FILE.asMatchPredicate().negate())
-                                                .isPresent());
+    private Response post(Route route, Request request, OperationsClient client) {
+        byte[] start = read(request.body(), HttpLimits.SMALL_JSON_OCTETS + 1);
+        var body = new SequenceInputStream(new ByteArrayInputStream(start), request.body());
+        Optional<String> file = fileInBody(route, request).filter(_ -> start.length > 0);
         if (file.isPresent()) {
             Map<String, List<String>> query = new LinkedHashMap<>(request.query());
-            query.put(file.get(), List.of(upload(request, file.get(), client).value()));
-            return QueryArguments.toJson(route.type(), query);
+            query.put(file.get(), List.of(upload(request, file.get(), body, client).value()));
+            return call(route, QueryArguments.toJson(route.type(), query), client);
         }
-        String body = text(request.octets(HttpLimits.JSON_OCTETS));
+        if (start.length <= HttpLimits.SMALL_JSON_OCTETS) {
+            return call(route, arguments(route, request, start), client);
+        }
+        var _ = client.run(new ShowCaller());
+        if (!largeCalls.tryAcquire()) {
+            return Problems.tooManyRequests("too many large calls at once");
+        }
+        try {
+            return call(
+                    route,
+                    arguments(route, request, read(body, HttpLimits.JSON_OCTETS + 1)),
+                    client);
+        } finally {
+            largeCalls.release();
+        }
+    }
+
+    /** The name of the argument for which the body is the file. */
+    private static Optional<String> fileInBody(Route route, Request request) {
+        return route.file()
+                .map(Field::name)
+                .filter(it ->
+                        request.query().containsKey(it)
+                                || request.header("content-type")
+                                        .filter(NO_FILE.asMatchPredicate().negate())
+                                        .isPresent());
+    }
+
+    private static byte[] read(InputStream body, int most) {
+        try {
+            return body.readNBytes(most);
+        } catch (IOException _) {
+            throw new MailException(MailError.INVALID, "the body is incomplete");
+        }
+    }
+
+    private static String arguments(Route route, Request request, byte[] octets) {
+        if (octets.length > HttpLimits.JSON_OCTETS) {
+            throw new MailException(
+                    MailError.TOO_BIG,
+                    "the body has more than " + HttpLimits.JSON_OCTETS + " octets");
+        }
+        String body = text(octets);
         if (!body.isBlank() && !request.query().isEmpty()) {
             throw new MailException(
                     MailError.INVALID,
@@ -177,11 +222,10 @@ public final class Api implements Site {
     }
 
     private static StoredFile upload(
-            Request request, String nameArgument, OperationsClient client) {
+            Request request, String nameArgument, InputStream body, OperationsClient client) {
         try {
             return client.upload(
-                    request.query().getOrDefault(nameArgument, List.of("upload")).getFirst(),
-                    request.body());
+                    request.query().getOrDefault(nameArgument, List.of("upload")).getFirst(), body);
         } catch (IOException _) {
             throw new MailException(MailError.INVALID, "the body is incomplete");
         }

@@ -7,6 +7,12 @@ public final class HttpLimits {
     /** The arguments of a call: enough for the largest Sieve script. */
     public static final int JSON_OCTETS = 3 * 1024 * 1024;
 
+    /** Larger arguments are read only for a valid token. */
+    public static final int SMALL_JSON_OCTETS = 64 * 1024;
+
+    /** Calls with larger arguments at once: each has them in memory several times. */
+    public static final int LARGE_CALLS = 8;
+
     /** Calls of one address that are refused for their token. Each costs a read of the store. */
     public static final int WRONG_TOKENS_PER_SECOND = 20;
 

@@ -236,9 +236,14 @@ public final class Access {
         return caller;
     }
 
-    /** Whether the name is in one of the caller's domains. Reads nothing. */
+    /**
+     * Whether the name is in one of the caller's domains. Reads nothing. All its forms must be:
+     * with the default domain behind it, a name of any domain finds its account.
+     */
     public boolean has(Caller caller, LoginName name) {
-        return caller.hasAllDomains() || forms.domainOf(name).filter(caller::has).isPresent();
+        return caller.hasAllDomains()
+                || forms.of(name).stream()
+                        .allMatch(it -> forms.domainOf(it).filter(caller::has).isPresent());
     }
 
     /** A result as JSON, without what the caller may not see. */

@@ -70,7 +70,8 @@ public final class RecordWriter {
 
     private void writeField(JsonGenerator json, Field field, List<Object> values)
             throws IOException {
-        if (values.isEmpty() && (!isComplete || field.isOptional())) {
+        boolean hasEmptyForm = field.isList() || field.type() == boolean.class;
+        if (values.isEmpty() && !(isComplete && hasEmptyForm)) {
             return;
         }
         json.writeFieldName(field.name());

@@ -11,6 +11,12 @@ import java.util.function.Supplier;
 
 /** One call, from the check of its token to its line in the audit log. */
 final class AuditedCall {
+    /**
+     * Of a refusal's text, which may quote an argument. Each takes up to 9 of the 8,192 octets that
+     * trailers can have.
+     */
+    private static final int TEXT_LENGTH = 800;
+
     private final Supplier<Caller> authentication;
     private final AtomicBoolean isLogged = new AtomicBoolean();
     private volatile Caller caller;
@@ -41,11 +47,23 @@ final class AuditedCall {
             return work.get();
         } catch (MailException refusal) {
             end(refusal.error().name());
-            throw refusal;
+            throw shortened(refusal);
         } catch (RuntimeException e) {
             end(Context.current().isCancelled() ? "CANCELLED" : "INTERNAL");
             throw e;
         }
+    }
+
+    /** Keeps the end, too, where the reason often is. */
+    private static MailException shortened(MailException refusal) {
+        String text = String.valueOf(refusal.getMessage());
+        return text.length() <= TEXT_LENGTH
+                ? refusal
+                : new MailException(
+                        refusal.error(),
+                        text.substring(0, TEXT_LENGTH / 2)
+                                + "..."
+                                + text.substring(text.length() - TEXT_LENGTH / 2));
     }
 
     /**

@@ -176,10 +176,10 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
         return response(operation, result, on);
     }
 
-    /** A stream can last for months, so it ends when its token does. */
+    /** A stream can last for months, so it ends when its token or its right does. */
     private RunResponse progress(
             AuditedCall call, Operation<?> operation, Record result, Services on) {
-        var _ = call.authenticate();
+        access.check(operation, on.as(call.authenticate()));
         return response(operation, result, on);
     }
 

@@ -4,6 +4,8 @@ import io.culver.accounts.credential.OneTimeCode;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.operations.account.Switch;
 import io.culver.operations.api.Argument;
@@ -45,6 +47,11 @@ public record SetSecondFactor(
     @Override
     public Result run(Services on) {
         AccountId id = on.accounts().find(account);
+        if (on.caller().owns(id)) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "your own second factor needs your password: use second-factor confirm or remove");
+        }
         SecondFactors factors = on.get(SecondFactors.class);
         if (state == Switch.OFF) {
             factors.remove(id);

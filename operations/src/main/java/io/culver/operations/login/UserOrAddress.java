@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /** Whose wrong passwords are counted: a login name, or a client's address or network. */
 public record UserOrAddress(String value) implements TextValue, Scoped {
-    private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|[0-9a-fA-F:.]*:.*");
+    private static final Pattern ADDRESS = Pattern.compile("\\d+(\\.\\d+){3}|[0-9a-fA-F.]*+:.*");
 
     public UserOrAddress {
         if (value.isEmpty()) {

@@ -50,7 +50,8 @@ public record AwaitTask(
                 on.get(Tasks.class)
                         .await(
                                 visible.require(task),
-                                Duration.ofSeconds(seconds.orElse(TaskLimits.WAIT_SECONDS))));
+                                Duration.ofSeconds(seconds.orElse(TaskLimits.WAIT_SECONDS)),
+                                on.caller()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.culver.operations.task;
 
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
@@ -10,6 +12,7 @@ import io.culver.operations.api.OperationType;
 import io.culver.operations.api.RawJson;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.RecordWriter;
+import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.StoredFiles;
 import java.io.ByteArrayInputStream;
@@ -53,6 +56,20 @@ final class TaskArguments {
         } catch (MailException _) {
             return Optional.empty();
         }
+    }
+
+    static Optional<LoginName> account(Operation<?> operation) {
+        return Field.valuesOf(operation, "account").stream()
+                .filter(LoginName.class::isInstance)
+                .map(LoginName.class::cast)
+                .findFirst();
+    }
+
+    /** The id of the account that has this name now. */
+    static Optional<String> accountId(Operation<?> operation, Services on) {
+        return account(operation)
+                .flatMap(on.get(AccountDirectory.class)::find)
+                .map(it -> it.account().toString());
     }
 
     /** The same operation with placeholders for secrets and for the keys of files. */

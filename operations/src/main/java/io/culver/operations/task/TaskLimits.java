@@ -69,5 +69,11 @@ final class TaskLimits {
     /** Proxies commonly end a request after a minute. */
     static final int WAIT_SECONDS = 50;
 
+    /**
+     * Calls of one caller that wait on a node. Each reads its task every second, also if its client
+     * has gone.
+     */
+    static final int WAITS = 200;
+
     private TaskLimits() {}
 }

@@ -30,15 +30,17 @@ public record TaskRow(
      *
      * @param arguments with secrets until the task ends
      * @param caller the {@link Caller#key}
+     * @param accountId of the account that its argument {@code account} named at the start
      */
     public record Work(
             String operation,
             RawJson arguments,
             String caller,
             Optional<LoginName> callerName,
-            Instant created) {
+            Instant created,
+            Optional<String> accountId) {
         Work with(RawJson other) {
-            return new Work(operation, other, caller, callerName, created);
+            return new Work(operation, other, caller, callerName, created, accountId);
         }
     }
 

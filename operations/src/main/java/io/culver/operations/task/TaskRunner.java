@@ -195,7 +195,12 @@ final class TaskRunner implements AutoCloseable {
         }
         var work =
                 new TaskRow.Work(
-                        entry.request().operation(), new RawJson("{}"), "", Optional.empty(), now);
+                        entry.request().operation(),
+                        new RawJson("{}"),
+                        "",
+                        Optional.empty(),
+                        now,
+                        Optional.empty());
         var failure =
                 TaskRow.Failure.of(
                         MailError.UNAVAILABLE, "its node stopped while it was being started");

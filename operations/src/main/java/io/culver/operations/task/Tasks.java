@@ -17,7 +17,9 @@ import io.grpc.Context;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 /** Starts, cancels and awaits tasks. Any node can do so for any task. */
@@ -31,6 +33,9 @@ final class Tasks implements TaskStarter {
     private final TaskRows rows;
     private final TaskEnds ends;
     private final TaskRunner runner;
+
+    /** The number of calls that wait, by the key of their caller. */
+    private final Map<String, Integer> waits = new ConcurrentHashMap<>();
 
     Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner) {
         this.rows = rows;
@@ -51,7 +56,8 @@ final class Tasks implements TaskStarter {
                         new RawJson(RecordJson.write(operation)),
                         caller.key(),
                         caller.name(),
-                        on.get(Clock.class).instant());
+                        on.get(Clock.class).instant(),
+                        TaskArguments.accountId(operation, on));
         if (!TaskArguments.fits(work.arguments(), TaskLimits.ARGUMENT_OCTETS)) {
             throw new MailException(
                     MailError.TOO_BIG,
@@ -102,8 +108,24 @@ final class Tasks implements TaskStarter {
         return after.orElse(row);
     }
 
-    /** Returns the task when it has ended, the time is over, or the caller is gone. */
-    TaskRow await(TaskRow row, Duration time) {
+    /**
+     * Returns the task when it has ended, the time is over, or the caller is gone. Fails with
+     * {@code LIMIT}.
+     */
+    TaskRow await(TaskRow row, Duration time, Caller caller) {
+        try {
+            if (waits.merge(caller.key(), 1, Integer::sum) > TaskLimits.WAITS) {
+                throw new MailException(
+                        MailError.LIMIT,
+                        TaskLimits.WAITS + " of your calls wait for tasks already");
+            }
+            return poll(row, time);
+        } finally {
+            waits.computeIfPresent(caller.key(), (_, count) -> count == 1 ? null : count - 1);
+        }
+    }
+
+    private TaskRow poll(TaskRow row, Duration time) {
         long end = System.nanoTime() + time.toNanos();
         long pause = FIRST_LOOK.toNanos();
         TaskRow latest = row;

@@ -6,7 +6,6 @@ import io.culver.model.MailException;
 import io.culver.operations.access.Access;
 import io.culver.operations.api.Caller;
 import io.culver.operations.api.Catalog;
-import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
 import io.culver.operations.api.RawJson;
@@ -34,7 +33,19 @@ record VisibleTasks(Services on) {
         Caller caller = on.caller();
         return caller.isOperator()
                 || row.work().caller().equals(caller.key())
-                || (caller.isAdministrator() && allowed(row).isPresent());
+                || (caller.isAdministrator()
+                        && allowed(row)
+                                .filter(it -> caller.hasAllDomains() || isOfNamedAccount(row, it))
+                                .isPresent());
+    }
+
+    /**
+     * Otherwise its arguments do not tell its domains: a file can have accounts of any, and a name
+     * may have been that of another account.
+     */
+    private boolean isOfNamedAccount(TaskRow row, Operation<?> operation) {
+        Optional<String> id = row.work().accountId();
+        return id.isPresent() && id.equals(TaskArguments.accountId(operation, on));
     }
 
     /** The task's operation, if the caller may run it. */
@@ -77,11 +88,8 @@ record VisibleTasks(Services on) {
     private Task view(TaskRow row, Optional<RawJson> arguments, Optional<RawJson> result) {
         TaskRow.Work work = row.work();
         Optional<LoginName> account =
-                TaskArguments.tryToRead(on.get(Catalog.class), work).stream()
-                        .<Object>flatMap(it -> Field.valuesOf(it, "account").stream())
-                        .filter(LoginName.class::isInstance)
-                        .map(LoginName.class::cast)
-                        .findFirst();
+                TaskArguments.tryToRead(on.get(Catalog.class), work)
+                        .flatMap(TaskArguments::account);
         Measurable.Share share = row.progress().share().orElse(new Measurable.Share(0, 0));
         return new Task(
                 row.number(),

@@ -20,6 +20,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorCompletionService;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 /** What callers see of tasks, and the bounds. */
@@ -133,6 +137,27 @@ class TasksTest extends TaskFixture {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new AwaitTask(task, Optional.of(TaskLimits.WAIT_SECONDS + 1)));
+    }
+
+    @Test
+    void aCallerHasBoundedWaits() throws Exception {
+        TaskNode node = node("node");
+        long task = node.start(OPERATOR, Count.of(ADA, 1));
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            var waits = new ExecutorCompletionService<Task>(threads);
+            for (int i = 0; i <= TaskLimits.WAITS; i++) {
+                var _ =
+                        waits.submit(
+                                () -> node.run(OPERATOR, new AwaitTask(task, Optional.empty())));
+            }
+            assertEquals(Future.State.FAILED, waits.take().state());
+            node.run(node.administrator("root"), new AwaitTask(task, Optional.of(0)));
+            node.run(OPERATOR, new CancelTask(task));
+            for (int i = 0; i < TaskLimits.WAITS; i++) {
+                assertEquals(TaskState.CANCELLED, waits.take().get().state());
+            }
+        }
+        node.run(OPERATOR, new AwaitTask(task, Optional.empty()));
     }
 
     @Test

@@ -16,15 +16,19 @@ import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -280,6 +284,121 @@ class HttpApiTest {
         assertEquals(202, started.status(), started.body());
         assertEquals(
                 3, api.awaited(token, started).json().at("/result/file/refusals/0/line").asInt());
+    }
+
+    @Test
+    void takesTheKeyOfAFileInTheQuery() {
+        String key =
+                api.post(token, "file/upload", "account,hash\nby-key,{PLAIN}a\n")
+                        .ok()
+                        .get("file")
+                        .asText();
+        Answer task = api.awaited(token, api.post(token, "account/add?from=" + key, ""));
+        assertEquals(1, task.json().at("/result/added").asInt(), task.body());
+    }
+
+    @Test
+    void readsLargeArgumentsOnlyForATokenAndFewAtOnce() throws IOException {
+        List<Socket> slow = new ArrayList<>();
+        try {
+            assertEquals("HTTP/1.1 401", status(beginLargeCall("wrong", slow)));
+            String large = " ".repeat(HttpLimits.SMALL_JSON_OCTETS) + "{\"script\":\"keep;\"}";
+            api.post(token, "sieve/check", large).ok();
+            for (int i = 0; i < HttpLimits.LARGE_CALLS; i++) {
+                var _ = beginLargeCall(token, slow);
+            }
+            while (api.post(token, "sieve/check", large).status() != 429) {
+                var _ = beginLargeCall(token, slow); // the probe may have taken the place of one
+                assertTrue(slow.size() < 100);
+            }
+            api.post(token, "sieve/check", large.strip()).ok();
+        } finally {
+            for (Socket socket : slow) {
+                socket.close();
+            }
+        }
+        while (api.post(token, "sieve/check", " ".repeat(HttpLimits.SMALL_JSON_OCTETS + 1)).status()
+                == 429) {
+            Thread.onSpinWait();
+        }
+    }
+
+    /** Sends a part of the body, and then nothing. */
+    private static Socket beginLargeCall(String bearer, List<Socket> all) throws IOException {
+        Socket socket =
+                sent(
+                        "POST /api/v1/sieve/check",
+                        bearer,
+                        "Content-Length: 2000000\r\n\r\n"
+                                + " ".repeat(HttpLimits.SMALL_JSON_OCTETS + 9));
+        all.add(socket);
+        return socket;
+    }
+
+    private static Socket sent(String target, String bearer, String rest) throws IOException {
+        var socket = new Socket(InetAddress.getLoopbackAddress(), api.uri("/").getPort());
+        String head = target + " HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer " + bearer + "\r\n";
+        socket.getOutputStream().write((head + rest).getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private static String status(Socket socket) throws IOException {
+        return new String(socket.getInputStream().readNBytes(12), StandardCharsets.US_ASCII);
+    }
+
+    @Test
+    void storesNoFileWithAMalformedChunk() throws IOException {
+        String own = api.administrator("chunks", false, false);
+        try (Socket socket =
+                sent(
+                        "POST /api/v1/file/upload",
+                        own,
+                        "Transfer-Encoding: chunked\r\n\r\n1\r\na\r\nzz\r\n")) {
+            assertEquals("", status(socket));
+        }
+        assertEquals(0, api.call(own, "file clear").ok().get("files").asInt());
+    }
+
+    @Test
+    void refusesAQueryThatIsNotEncoded() throws IOException {
+        try (Socket socket = sent("GET /api/v1/account/find?text=ü", token, "\r\n")) {
+            assertEquals("HTTP/1.1 400", status(socket));
+        }
+    }
+
+    @Test
+    void leavesFilesOutOfTheArgumentsOfATask() {
+        Answer task = api.awaited(token, api.post(token, "account/unpack?file=a", "text"));
+        assertEquals("{}", task.json().path("arguments").toString());
+    }
+
+    /** A pattern that backtracks would take hours, before the token is checked. */
+    @Test
+    void refusesALongAddress() {
+        assertProblem(
+                400,
+                "INVALID",
+                api.call(token, "limit release", "target", ":".repeat(2_000_000) + "\n"));
+    }
+
+    /** Between processes, it must fit into the trailers. */
+    @Test
+    void shortensARefusalThatQuotesAnArgument() {
+        api.call(token, "account add", "account", "pop", "none", true).ok();
+        Answer answer =
+                api.call(
+                        token,
+                        "account uidls",
+                        "account",
+                        "pop",
+                        "uidls",
+                        List.of("x".repeat(9000)));
+        assertTrue(
+                answer.json()
+                        .path("detail")
+                        .asText()
+                        .matches("x{400}\\.{3}x{1,400}: give UID=UIDL.*"),
+                answer.body());
     }
 
     @Test

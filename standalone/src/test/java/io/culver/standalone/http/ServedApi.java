@@ -2,6 +2,7 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.culver.http.api.Route;
@@ -38,7 +39,8 @@ import java.util.stream.Stream;
 /** A server with all roles and its HTTP port, and a client for it. */
 final class ServedApi implements AutoCloseable {
     static final String PASSWORD = "correct horse";
-    static final JsonMapper JSON = new JsonMapper();
+    static final JsonMapper JSON =
+            JsonMapper.builder().enable(JsonWriteFeature.ESCAPE_NON_ASCII).build();
 
     /** Of {@link #PASSWORD}; adding an account with it takes no time. */
     static final String HASH = "{PLAIN}" + PASSWORD;
@@ -154,9 +156,7 @@ final class ServedApi implements AutoCloseable {
     Answer call(HttpRequest.Builder request, Route route, Map<String, Object> arguments) {
         if (route.method().equals("POST")) {
             request.uri(uri(route.path()))
-                    .POST(
-                            HttpRequest.BodyPublishers.ofString(
-                                    JSON.valueToTree(arguments).toString()));
+                    .POST(HttpRequest.BodyPublishers.ofString(json(arguments)));
         } else {
             request.uri(uri(route.path() + "?" + query(arguments)));
         }
@@ -165,6 +165,15 @@ final class ServedApi implements AutoCloseable {
             return new Answer(
                     response.statusCode(),
                     lines.limit(route.isStream() ? 1 : 2).collect(Collectors.joining()));
+        }
+    }
+
+    /** With escapes, so that lone surrogates arrive. */
+    private static String json(Map<String, Object> arguments) {
+        try {
+            return JSON.writeValueAsString(arguments);
+        } catch (IOException e) {
+            throw new AssertionError(e);
         }
     }
 

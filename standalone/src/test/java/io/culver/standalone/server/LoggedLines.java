@@ -82,7 +82,7 @@ public final class LoggedLines extends AppenderBase<ILoggingEvent> {
                 .orElseThrow(() -> new AssertionError(message + " not in " + lines));
     }
 
-    List<String> containing(String... secrets) {
+    public List<String> containing(String... secrets) {
         return lines.stream().filter(line -> Stream.of(secrets).anyMatch(line::contains)).toList();
     }
 }

@@ -4,6 +4,7 @@ import io.culver.http.api.Problems;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.micronaut.http.HttpResponse;
 import io.micronaut.http.HttpStatus;
@@ -73,10 +74,15 @@ final class Exchange {
                                                 + other));
         boolean isProxied = connection.config.isProxy(connection.peer.getAddress());
         URI target = received.getUri();
+        String query = Objects.requireNonNullElse(target.getRawQuery(), "");
+        if (query.chars().anyMatch(it -> it > '~')) { // Netty has read its octets as Latin-1
+            throw new MailException(
+                    MailError.INVALID, "percent-encode what is not ASCII in the query");
+        }
         return new Request(
                 received.getMethodName().equals("HEAD") ? "GET" : received.getMethodName(),
                 Objects.requireNonNullElse(target.getRawPath(), ""),
-                Request.fields(Objects.requireNonNullElse(target.getRawQuery(), "")),
+                Request.fields(query),
                 headers,
                 body,
                 isProxied

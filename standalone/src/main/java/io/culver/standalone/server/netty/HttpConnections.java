@@ -62,6 +62,7 @@ final class HttpConnections implements NettyServerCustomizer {
             if (!admits(channel, peer.getAddress())) {
                 var _ = channel.close();
             }
+            return new BrokenBodies(channel);
         }
         return this;
     }
