@@ -38,7 +38,7 @@ class CertificatesCommandTest {
         try (Stream<Path> files = Files.walk(folder)) {
             List<Path> keys =
                     files.filter(file -> file.toString().endsWith("key.pem")).sorted().toList();
-            assertEquals(9, keys.size(), keys::toString); // of the authority, and 2 × 4 roles
+            assertEquals(11, keys.size(), keys::toString); // of the authority, and 2 × 5 roles
             for (Path key : keys) {
                 assertEquals(
                         "rw-------",
