@@ -53,7 +53,7 @@ is_node() {
     [ -r "$file" ] || return 1
     while read -r line || [ -n "$line" ]; do
         case "${line%%#*}" in
-            *role:*frontend-imap* | *role:*lmtp* | *role:*mailbox* | *role:*search*) return 0 ;;
+            *role:*frontend-* | *role:*lmtp* | *role:*mailbox* | *role:*search*) return 0 ;;
             *'store: cassandra'* | *'store: '[\"\']cassandra*) return 0 ;;
         esac
     done <"$file"
