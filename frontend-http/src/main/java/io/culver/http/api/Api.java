@@ -30,7 +30,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -48,7 +47,7 @@ public final class Api implements Site {
     private final Backend backend;
     private final CallRates byToken;
     private final CallRates wrongTokens;
-    private final Semaphore largeCalls = new Semaphore(HttpLimits.LARGE_CALLS);
+    private final LargeCalls largeCalls = new LargeCalls();
 
     /** Limits each token to this many calls a second. */
     public Api(Backend backend, int callsPerSecond, Clock clock) {
@@ -127,18 +126,12 @@ public final class Api implements Site {
         if (start.length <= HttpLimits.SMALL_JSON_OCTETS) {
             return call(route, arguments(route, request, start), client);
         }
-        var _ = client.run(new ShowCaller());
-        if (!largeCalls.tryAcquire()) {
-            return Problems.tooManyRequests("too many large calls at once");
-        }
-        try {
-            return call(
-                    route,
-                    arguments(route, request, read(body, HttpLimits.JSON_OCTETS + 1)),
-                    client);
-        } finally {
-            largeCalls.release();
-        }
+        return largeCalls.make(
+                client.run(new ShowCaller()),
+                () -> {
+                    byte[] octets = read(body, HttpLimits.JSON_OCTETS + 1);
+                    return call(route, arguments(route, request, octets), client);
+                });
     }
 
     /** The name of the argument for which the body is the file. */

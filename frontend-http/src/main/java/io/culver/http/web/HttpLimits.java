@@ -13,6 +13,9 @@ public final class HttpLimits {
     /** Calls with larger arguments at once: each has them in memory several times. */
     public static final int LARGE_CALLS = 8;
 
+    /** Those of one administrator, and those of all users: slow ones must leave room for others. */
+    public static final int LARGE_CALLS_OF_CALLER = LARGE_CALLS / 2;
+
     /** Calls of one address that are refused for their token. Each costs a read of the store. */
     public static final int WRONG_TOKENS_PER_SECOND = 20;
 

@@ -48,6 +48,9 @@ public final class PastLimits {
     /** Calls of a node that read the past at once: each has a state of its account in memory. */
     public static final int REPLAYS = 4;
 
+    /** Those of one account, which must leave turns to others. */
+    public static final int REPLAYS_OF_ACCOUNT = 2;
+
     /** How long a further call waits for its turn. */
     public static final Duration REPLAY_WAIT = Duration.ofSeconds(20);
 

@@ -11,7 +11,8 @@ public record StoredFile(String value) implements TextValue {
 
     public StoredFile {
         if (!KEY.matcher(value).matches()) {
-            throw new IllegalArgumentException("not the key of a file");
+            throw new IllegalArgumentException(
+                    "no file was sent, and this is not the key of a stored one");
         }
     }
 

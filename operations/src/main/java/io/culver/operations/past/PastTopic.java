@@ -58,7 +58,9 @@ public final class PastTopic implements Topic {
         parts.add(new AccountPast(owners, parts.get(Store.class).messages(), groups));
         parts.add(new MissingMail(owners, groups, restore));
         parts.add(new UndoChanges(owners, restore, PastLimits.UNDONE_MESSAGES));
-        parts.add(new Replays(PastLimits.REPLAYS, PastLimits.REPLAY_WAIT));
+        parts.add(
+                new Replays(
+                        PastLimits.REPLAYS, PastLimits.REPLAYS_OF_ACCOUNT, PastLimits.REPLAY_WAIT));
         SupportConsent consent = parts.add(new SupportConsent(owners, parts.get(Clock.class)));
         parts.<Consents>add(account -> consent.until(account).isPresent());
     }

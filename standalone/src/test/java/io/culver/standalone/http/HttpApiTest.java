@@ -47,6 +47,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What clients of the API get for good and bad requests. */
 class HttpApiTest {
     private static final int MANAGEMENT_PORT = ReservedPort.next();
+    private static final String LARGE =
+            " ".repeat(HttpLimits.SMALL_JSON_OCTETS) + "{\"script\":\"keep;\"}";
 
     @TempDir private static Path data;
     private static ServedApi api;
@@ -302,24 +304,30 @@ class HttpApiTest {
         List<Socket> slow = new ArrayList<>();
         try {
             assertEquals("HTTP/1.1 401", status(beginLargeCall("wrong", slow)));
-            String large = " ".repeat(HttpLimits.SMALL_JSON_OCTETS) + "{\"script\":\"keep;\"}";
-            api.post(token, "sieve/check", large).ok();
-            for (int i = 0; i < HttpLimits.LARGE_CALLS; i++) {
-                var _ = beginLargeCall(token, slow);
-            }
-            while (api.post(token, "sieve/check", large).status() != 429) {
-                var _ = beginLargeCall(token, slow); // the probe may have taken the place of one
-                assertTrue(slow.size() < 100);
-            }
-            api.post(token, "sieve/check", large.strip()).ok();
+            api.call(token, "account add", "account", "slow@example.org", "hash", ServedApi.HASH)
+                    .ok();
+            occupy(api.logIn("slow@example.org", ServedApi.PASSWORD), slow);
+            api.post(token, "sieve/check", LARGE).ok();
+
+            occupy(token, slow);
+            String other = api.administrator("other-panel", false, false);
+            assertEquals(429, api.post(other, "sieve/check", LARGE).status());
+            api.post(token, "sieve/check", LARGE.strip()).ok();
         } finally {
             for (Socket socket : slow) {
                 socket.close();
             }
         }
-        while (api.post(token, "sieve/check", " ".repeat(HttpLimits.SMALL_JSON_OCTETS + 1)).status()
-                == 429) {
+        while (api.post(token, "sieve/check", LARGE).status() == 429) {
             Thread.onSpinWait();
+        }
+    }
+
+    /** Begins large calls until the caller may make no more. */
+    private static void occupy(String bearer, List<Socket> slow) throws IOException {
+        while (api.post(bearer, "sieve/check", LARGE).status() != 429) {
+            var _ = beginLargeCall(bearer, slow);
+            assertTrue(slow.size() < 400);
         }
     }
 
