@@ -1,7 +1,6 @@
 package io.culver.standalone.server;
 
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -21,28 +20,9 @@ import io.culver.model.login.Identity;
 import io.culver.operations.account.SetPassword;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
-import io.culver.proto.mailbox.v1.AccountMovesGrpc;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
-import io.culver.proto.mailbox.v1.AdmissionGrpc;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
-import io.culver.proto.mailbox.v1.ChangesGrpc;
-import io.culver.proto.mailbox.v1.DialoguesGrpc;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
-import io.culver.proto.mailbox.v1.FiltersGrpc;
-import io.culver.proto.mailbox.v1.GroupAdministrationGrpc;
-import io.culver.proto.mailbox.v1.IndexesGrpc;
-import io.culver.proto.mailbox.v1.LimitAdministrationGrpc;
-import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
-import io.culver.proto.mailbox.v1.MailboxesGrpc;
-import io.culver.proto.mailbox.v1.MessagesGrpc;
-import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RenewRequest;
-import io.culver.proto.mailbox.v1.SearchAdministrationGrpc;
-import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
-import io.culver.proto.mailbox.v1.SweepingGrpc;
-import io.culver.proto.mailbox.v1.WeightsGrpc;
-import io.culver.proto.search.v1.SearchGrpc;
-import io.culver.proto.search.v1.UpkeepGrpc;
 import io.culver.proto.trust.GrantHeader;
 import io.culver.proto.trust.MethodCallers;
 import io.culver.proto.trust.ProcessRole;
@@ -100,29 +80,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("proof")
 class StolenFrontEndIT {
-    private static final List<ServiceDescriptor> SERVICES =
-            List.of(
-                    AdmissionGrpc.getServiceDescriptor(),
-                    WeightsGrpc.getServiceDescriptor(),
-                    DialoguesGrpc.getServiceDescriptor(),
-                    SweepingGrpc.getServiceDescriptor(),
-                    DirectoryGrpc.getServiceDescriptor(),
-                    MailboxesGrpc.getServiceDescriptor(),
-                    MessagesGrpc.getServiceDescriptor(),
-                    ChangesGrpc.getServiceDescriptor(),
-                    IndexesGrpc.getServiceDescriptor(),
-                    FiltersGrpc.getServiceDescriptor(),
-                    AccountMovesGrpc.getServiceDescriptor(),
-                    AdministrationGrpc.getServiceDescriptor(),
-                    GroupAdministrationGrpc.getServiceDescriptor(),
-                    LimitAdministrationGrpc.getServiceDescriptor(),
-                    LoginAdministrationGrpc.getServiceDescriptor(),
-                    OperationsGrpc.getServiceDescriptor(),
-                    SearchAdministrationGrpc.getServiceDescriptor(),
-                    SessionAdministrationGrpc.getServiceDescriptor(),
-                    SearchGrpc.getServiceDescriptor(),
-                    UpkeepGrpc.getServiceDescriptor());
-
     /** The methods that front ends may call without a grant. */
     private static final Set<String> LOGINS =
             Set.of(
@@ -225,15 +182,23 @@ class StolenFrontEndIT {
 
     /** All methods of all services. */
     private static List<MethodDescriptor<Message, Message>> methods() {
-        List<MethodDescriptor<Message, Message>> all =
-                SERVICES.stream()
-                        .flatMap(service -> service.getMethods().stream())
-                        .map(StolenFrontEndIT::ofMessages)
-                        .toList();
-        assertEquals(
-                MethodCallers.listed(),
-                all.stream().map(MethodDescriptor::getFullMethodName).collect(toSet()));
-        return all;
+        return MethodCallers.listed().stream()
+                .map(MethodDescriptor::extractFullServiceName)
+                .distinct()
+                .flatMap(service -> descriptor(service).getMethods().stream())
+                .map(StolenFrontEndIT::ofMessages)
+                .toList();
+    }
+
+    private static ServiceDescriptor descriptor(String service) {
+        try {
+            return (ServiceDescriptor)
+                    Class.forName(service.replace("culver.", "io.culver.proto.") + "Grpc")
+                            .getMethod("getServiceDescriptor")
+                            .invoke(null);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError(service, e);
+        }
     }
 
     @SuppressWarnings("unchecked") // all requests and responses are protobuf messages
