@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.culver.http.console.page.Pages;
 import io.culver.imap.ImapFrontend;
+import io.culver.standalone.StoreKeys;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
@@ -24,31 +25,36 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The console of one server. {@code src/test/clients/console} drives Chromium and Thunderbird; with
  * {@code -Dconsole.pictures=true} it writes the manual's pictures.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ConsoleIT {
     private static final int SKIPPED = 77;
     private static final long MINUTES_MAX = 10;
 
-    @TempDir private static Path folder;
+    private Path folder;
+    private ServerSocket relay;
+    private CulverServer server;
+    private Office office;
+    private SelfSignedCertificate certificate;
 
-    private static ServerSocket relay;
-    private static CulverServer server;
-    private static Office office;
-    private static SelfSignedCertificate certificate;
+    Map<String, Object> store() {
+        return StoreKeys.MEMORY;
+    }
 
     @BeforeAll
-    static void start() throws IOException {
+    void start(@TempDir Path temporary) throws IOException {
+        folder = temporary;
         var clock = new LateClock();
         clock.lag(Office.AGE);
         certificate = SelfSignedCertificate.in(folder, clock.instant());
         relay = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        Map<String, Object> settings = new HashMap<>();
-        settings.put("culver.store", "memory");
+        Map<String, Object> settings = new HashMap<>(store());
         settings.put("culver.data", folder.resolve("data").toString());
         settings.put("culver.imap.port", 0);
         settings.put("culver.imap.tls-port", 0);
@@ -64,7 +70,7 @@ class ConsoleIT {
     }
 
     @AfterAll
-    static void stop() throws IOException {
+    void stop() throws IOException {
         server.close();
         relay.close();
     }
@@ -92,7 +98,7 @@ class ConsoleIT {
         }
     }
 
-    private static Map<String, String> environment() throws IOException {
+    private Map<String, String> environment() throws IOException {
         Path axe = folder.resolve("axe.js");
         try (InputStream script = ConsoleIT.class.getResourceAsStream("/axe.min.js")) {
             Files.copy(Objects.requireNonNull(script), axe);

@@ -8,6 +8,7 @@ import io.culver.http.api.Route;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.Right;
+import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,24 +27,28 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every route, called by every kind of caller. The calls are made from the operations' records, so
  * a new one is tested without a line here.
  */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class AccessMatrixTest {
-    @TempDir private static Path data;
-    private static TwoDomains domains;
-    private static SampleArguments samples;
-    private static String administrator;
-    private static String support;
-    private static String reader;
-    private static String user;
-    private static List<String> otherState;
-    private static int calls;
+    private TwoDomains domains;
+    private SampleArguments samples;
+    private String administrator;
+    private String support;
+    private String reader;
+    private String user;
+    private List<String> otherState;
+    private int calls;
 
     static List<Named<Route>> routes() {
         return Route.all().stream().map(it -> Named.of(it.path(), it)).toList();
     }
 
+    Map<String, Object> store() {
+        return StoreKeys.MEMORY;
+    }
+
     @BeforeAll
-    static void start() throws IOException {
-        domains = new TwoDomains(data);
+    void start(@TempDir Path data) throws IOException {
+        domains = new TwoDomains(data, store());
         samples = new SampleArguments(domains);
         administrator = domains.api.administrator("panel", false, false, TwoDomains.OWN);
         support = domains.api.administrator("desk", true, false, TwoDomains.OWN);
@@ -52,7 +58,7 @@ class AccessMatrixTest {
     }
 
     @AfterAll
-    static void changedNothingOfTheOtherDomain() {
+    void changedNothingOfTheOtherDomain() {
         try {
             assertEquals(otherState, domains.otherState());
         } finally {
@@ -110,7 +116,7 @@ class AccessMatrixTest {
         }
     }
 
-    private static String refusal(Route route, Field field, Object value) {
+    private String refusal(Route route, Field field, Object value) {
         Map<String, Object> arguments = samples.with(route, field, value);
         Answer answer = call(administrator, route, arguments);
         assertTrue(
@@ -166,7 +172,7 @@ class AccessMatrixTest {
         }
     }
 
-    private static Answer shown(String token, Route route, Map<String, Object> arguments) {
+    private Answer shown(String token, Route route, Map<String, Object> arguments) {
         Answer answer = domains.api.awaited(token, call(token, route, arguments));
         assertTrue(
                 answer.status() < 500 && !answer.body().contains(TwoDomains.MARK),
@@ -196,7 +202,7 @@ class AccessMatrixTest {
     }
 
     /** Each call has an address of its own, as those without a token are counted. */
-    private static Answer call(String token, Route route, Map<String, Object> arguments) {
+    private Answer call(String token, Route route, Map<String, Object> arguments) {
         calls++;
         String address = "198.18." + calls / 256 + "." + calls % 256;
         return domains.api.call(

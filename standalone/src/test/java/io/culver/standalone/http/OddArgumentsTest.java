@@ -6,6 +6,7 @@ import io.culver.http.api.Route;
 import io.culver.model.LoginName;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.TextForms;
+import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class OddArgumentsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        domains = new TwoDomains(data);
+        domains = new TwoDomains(data, StoreKeys.MEMORY);
         samples = new SampleArguments(domains);
     }
 

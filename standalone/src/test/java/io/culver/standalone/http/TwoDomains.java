@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -51,8 +52,10 @@ final class TwoDomains implements AutoCloseable {
     private final ImapClient zed;
     private int scratches;
 
-    TwoDomains(Path data) throws IOException {
-        api = new ServedApi(data, Map.of("culver.store", "memory", "culver.warm-up", false));
+    TwoDomains(Path data, Map<String, Object> store) throws IOException {
+        Map<String, Object> keys = new HashMap<>(store);
+        keys.put("culver.warm-up", false);
+        api = new ServedApi(data, keys);
         root = api.administrator("root", false, false);
         String neighbour = api.administrator("zebra-panel", false, false, OWN + ".org", OTHER);
         as("domain add", "domain", OWN);

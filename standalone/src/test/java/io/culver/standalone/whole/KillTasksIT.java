@@ -13,6 +13,7 @@ import io.culver.operations.task.Task;
 import io.culver.operations.transfer.ImportMail;
 import io.culver.operations.transfer.Imported;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.transfer.grpc.AccountMail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -24,47 +25,88 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kills a server by SIGKILL in the middle of an import. Afterwards each message is there once. */
+/** Interrupts a node in the middle of an import. Afterwards each message is there once. */
 @Tag("proof")
 class KillTasksIT {
-    private static final int MESSAGES = 40_000;
     private static final LoginName ACCOUNT = new LoginName(CulverProcess.ACCOUNT);
 
     @TempDir private Path data;
 
     @Test
-    void anImportGoesOn() throws IOException, InterruptedException {
-        var mbox = new StringBuilder();
-        for (int i = 0; i < MESSAGES; i++) {
-            mbox.append("From a@b Thu Jan  1 00:00:00 2026\nSubject: %d\n\nText\n\n".formatted(i));
-        }
+    void anImportGoesOnAfterARestart() throws IOException, InterruptedException {
+        int count = 40_000;
         long task;
         try (CulverProcess culver = start();
                 AdministrationClient client = AdministrationClient.open(data)) {
-            var operations = new OperationsClient(client.channel());
-            StoredFile file =
-                    operations.upload(
-                            "mail.mbox",
-                            new ByteArrayInputStream(
-                                    mbox.toString().getBytes(StandardCharsets.US_ASCII)));
-            task =
-                    operations.start(
-                            ImportMail.of(ACCOUNT, MailboxName.INBOX, file, Optional.empty()));
-            eventually(() -> messages(client) > 0);
+            task = beginImport(client, count);
             culver.kill();
         }
         try (CulverProcess _ = start();
                 AdministrationClient client = AdministrationClient.open(data)) {
-            Task latest;
-            do {
-                latest = client.run(new AwaitTask(task, Optional.empty()));
-            } while (!latest.state().hasEnded());
-            Imported result = latest.resultAs(Imported.class).orElseThrow();
-            assertTrue(
-                    latest.interruptions() == 1 && result.existing() > 0 && result.imported() > 0,
-                    latest::toString);
-            assertEquals(MESSAGES, messages(client));
+            awaitContinued(client, task);
+            assertEquals(count, messages(client));
         }
+    }
+
+    /** The first node hangs for over a minute, and wakes up with messages that it had read. */
+    @Test
+    void anotherNodeContinuesTheImportOfOneThatHangs() throws IOException, InterruptedException {
+        int count = 10_000;
+        int first = CulverProcess.freePort();
+        int second = CulverProcess.freePort();
+        try (var cluster = new Cluster(data, CassandraNode.shared(), "tasks")) {
+            CulverProcess hanging = cluster.startMailbox(first);
+            try (AdministrationClient client = connect(first)) {
+                long task = beginImport(client, count);
+                hanging.pause();
+                var _ = cluster.startMailbox(second);
+                try (AdministrationClient other = connect(second)) {
+                    Task ended = awaitContinued(other, task);
+                    assertEquals(count, messages(other));
+
+                    hanging.resume();
+                    assertEquals(ended, awaitContinued(client, task));
+                    var _ = hanging.stop(); // waits for its tasks
+
+                    assertEquals(ended, awaitContinued(other, task));
+                    assertEquals(count, messages(other));
+                }
+            }
+        }
+    }
+
+    private AdministrationClient connect(int port) throws IOException {
+        return AdministrationClient.open(Cluster.data(data, "mailbox", port, 0));
+    }
+
+    /** Returns the task's number when its first messages are stored. */
+    private static long beginImport(AdministrationClient client, int count) throws IOException {
+        var mbox = new StringBuilder();
+        for (int i = 0; i < count; i++) {
+            mbox.append("From a@b Thu Jan  1 00:00:00 2026\nSubject: %d\n\nText\n\n".formatted(i));
+        }
+        var operations = new OperationsClient(client.channel());
+        StoredFile file =
+                operations.upload(
+                        "mail.mbox",
+                        new ByteArrayInputStream(
+                                mbox.toString().getBytes(StandardCharsets.US_ASCII)));
+        long task =
+                operations.start(ImportMail.of(ACCOUNT, MailboxName.INBOX, file, Optional.empty()));
+        eventually(() -> messages(client) > 0);
+        return task;
+    }
+
+    private static Task awaitContinued(AdministrationClient client, long task) {
+        Task latest;
+        do {
+            latest = client.run(new AwaitTask(task, Optional.empty()));
+        } while (!latest.state().hasEnded());
+        Imported result = latest.resultAs(Imported.class).orElseThrow();
+        assertTrue(
+                latest.interruptions() == 1 && result.existing() > 0 && result.imported() > 0,
+                latest::toString);
+        return latest;
     }
 
     private static long messages(AdministrationClient client) {
