@@ -135,6 +135,10 @@ public final class EagerFollower {
         if (timer.isShutdown()) {
             return; // stopping: the next start resumes
         }
+        if (failure instanceof MailException refusal
+                && refusal.error() == MailError.NO_SUCH_ACCOUNT) {
+            return; // it was deleted meanwhile
+        }
         boolean isRetried =
                 failure instanceof MailException refusal
                         && refusal.error() == MailError.UNAVAILABLE
