@@ -82,8 +82,10 @@ final class Commands {
         }
     }
 
+    /** Servers in this process may log at any moment. The cause of a warning is indented. */
     private static String withoutLog(ByteArrayOutputStream output) {
-        return output.toString(StandardCharsets.UTF_8).replaceAll("\\S+Z INFO .*\n", "");
+        return output.toString(StandardCharsets.UTF_8)
+                .replaceAll("\\S+Z (INFO .*\n|WARN .*\n(    .*\n)*)", "");
     }
 
     /** Runs a command that must fail with one line on standard error that contains the text. */

@@ -1,7 +1,5 @@
 package io.culver.standalone;
 
-import io.culver.testkit.cassandra.CassandraNode;
-import java.net.InetSocketAddress;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 
@@ -10,13 +8,6 @@ import org.junit.jupiter.api.Tag;
 class KeepUidsOnCassandraIT extends KeepUidsTest {
     @Override
     Map<String, Object> store() {
-        InetSocketAddress node = CassandraNode.shared().contactPoint();
-        return Map.of(
-                "culver.store",
-                "cassandra",
-                "culver.cassandra.keyspace",
-                "following",
-                "culver.cassandra.contact-points",
-                node.getHostString() + ":" + node.getPort());
+        return StoreKeys.cassandra("following");
     }
 }
