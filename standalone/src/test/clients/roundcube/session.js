@@ -10,6 +10,14 @@ const frame = name => document.querySelector(name).contentWindow;
 const isReady = ({ document, rcmail, jQuery }) =>
     document.readyState === 'complete' && rcmail?.loaded && !rcmail.busy && jQuery.active === 0;
 
+/** Roundcube ignores commands while it is busy, such as with the preview that follows a selection. */
+async function command(name, ...properties) {
+    while (rcmail.busy) {
+        await new Promise(resolve => setTimeout(resolve, 10));
+    }
+    rcmail.command(name, ...properties);
+}
+
 function select(subjects) {
     const [control, byMouse] = [1, true];
     const chosen = rows().filter(row => subjects.includes(subject(row)));
@@ -61,10 +69,10 @@ globalThis.session = {
 
     search(text) {
         document.querySelector('#mailsearchform').value = text;
-        rcmail.command('search');
+        return command('search');
     },
 
-    command: (name, ...properties) => rcmail.command(name, ...properties),
+    command,
 
     /** The check for new mail that Roundcube does every minute. */
     refresh: () => rcmail.refresh(),
