@@ -82,10 +82,8 @@ final class Commands {
         }
     }
 
-    /** Servers in this process may log at any moment. The cause of a warning is indented. */
     private static String withoutLog(ByteArrayOutputStream output) {
-        return output.toString(StandardCharsets.UTF_8)
-                .replaceAll("\\S+Z (INFO .*\n|WARN .*\n(    .*\n)*)", "");
+        return output.toString(StandardCharsets.UTF_8).replaceAll("\\S+Z INFO .*\n", "");
     }
 
     /** Runs a command that must fail with one line on standard error that contains the text. */
