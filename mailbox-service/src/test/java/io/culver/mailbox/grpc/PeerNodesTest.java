@@ -217,20 +217,28 @@ class PeerNodesTest {
         create("one", toFirst);
         var events = new Events();
         ChangesGrpc.newStub(toFirst).watch(events).onNext(subscribe());
-        assertFalse(events.next().getMoved());
+        WatchResponse known = events.next();
+        assertFalse(known.getMoved());
 
         first.leave();
 
         assertTrue(events.next().getMoved());
         var late = new Events();
-        ChangesGrpc.newStub(toFirst).watch(late).onNext(subscribe());
+        // The notice of a change that the watcher does not know might come first.
+        ChangesGrpc.newStub(toFirst).watch(late).onNext(subscribeSince(known.getSeq()));
         assertTrue(late.next().getMoved(), "later watchers are sent to the other node, too");
     }
 
     private static WatchRequest subscribe() {
+        return subscribeSince(0);
+    }
+
+    private static WatchRequest subscribeSince(long seq) {
         return WatchRequest.newBuilder()
                 .setSubscribe(
-                        WatchRequest.Subscribe.newBuilder().setAccountId(IdCodec.encode(ACCOUNT)))
+                        WatchRequest.Subscribe.newBuilder()
+                                .setAccountId(IdCodec.encode(ACCOUNT))
+                                .setSince(seq))
                 .build();
     }
 
