@@ -150,3 +150,17 @@ tests:
             exp_annotations:
               summary: "a keeps losing mailbox nodes: they restart or hang, or the network fails"
               runbook: docs/repair.md#nodes-that-come-and-go
+  - name: a receiver that is away for an hour raises an alarm, one that returns before does not
+    interval: 1m
+    input_series:
+      - {series: 'culver_events_failing_receivers{instance="a"}', values: '1x70'}
+      - {series: 'culver_events_failing_receivers{instance="b"}', values: '1x50 0x20'}
+    alert_rule_test:
+      - {alertname: CulverReceiverAway, eval_time: 45m, exp_alerts: []}
+      - alertname: CulverReceiverAway
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: info, instance: a}
+            exp_annotations:
+              summary: A receiver does not take its events from a
+              runbook: docs/events.md#when-a-receiver-is-away

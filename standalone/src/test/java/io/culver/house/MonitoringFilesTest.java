@@ -90,7 +90,12 @@ class MonitoringFilesTest {
         Process test;
         try {
             test =
-                    new ProcessBuilder("promtool", "test", "rules", "culver.rules.test.yml")
+                    new ProcessBuilder(
+                                    "promtool",
+                                    "test",
+                                    "rules",
+                                    "culver.rules.test.yml",
+                                    "kubernetes.rules.test.yml")
                             .directory(folder.toFile())
                             .redirectErrorStream(true)
                             .start();
