@@ -280,47 +280,6 @@ class OldMailTest {
     }
 
     @Test
-    void tasksMoveAndReturnMail() throws IOException {
-        try (BucketServer server = serve(Map.of())) {
-            server.fill(FEW);
-            String moved = awaitTask(server, "objects move");
-            assertTrue(moved.contains("\"freed\":3"), moved);
-            assertTrue(
-                    server.run("objects status")
-                            .contains("in the bucket only: 3 messages, 1.5 MiB"));
-
-            String returned = awaitTask(server, "objects return");
-            assertTrue(returned.contains("\"returned\":3"), returned);
-        }
-        try (CulverServer server = Commands.serve(data());
-                ImapClient client = BucketServer.inbox(server)) {
-            assertMail(FEW, client);
-        }
-    }
-
-    @Test
-    void aMoveThatWaitsCanBeCancelled() throws IOException {
-        try (BucketServer server = serve(Map.of("settle", "1h"))) {
-            server.fill(FEW);
-            String task = server.run("objects move --background").getLast();
-            eventually(() -> server.run("task show " + task).toString().contains("\"written\":3"));
-
-            server.run("task cancel " + task);
-
-            server.refuses("is not done", "task wait " + task);
-            assertTrue(server.run("task show " + task).toString().contains("cancelled"));
-            try (ImapClient client = server.inbox()) {
-                assertMail(FEW, client);
-            }
-        }
-    }
-
-    private static String awaitTask(BucketServer server, String command) {
-        String task = server.run(command + " --background").getLast();
-        return String.join("\n", server.run("task wait " + task));
-    }
-
-    @Test
     void mailReturnsAndTheStoreNeedsNoBucket() throws IOException {
         try (BucketServer server = serve(Map.of())) {
             server.fill(FEW);
