@@ -29,8 +29,10 @@
 #   MVNW_VERBOSE - true: enable verbose log; debug: trace the mvnw script; others: silence the output
 # ----------------------------------------------------------------------------
 
-# Culver's own addition: Maven itself runs on the JDK 25 too, because the formatter needs it.
+# Culver's own additions: Maven itself runs on the JDK 25 too, because the formatter needs it.
 . "$(dirname "$0")/.mvn/jdk.sh"
+# And what the README's test command says before and after Maven.
+. "$(dirname "$0")/.mvn/verify.sh"
 
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x

@@ -4,7 +4,7 @@
 
   <groupId>io.culver</groupId>
   <artifactId>culver</artifactId>
-  <version>0.1.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
 
   <name>Culver</name>
@@ -17,6 +17,8 @@
   </licenses>
 
   <modules>
+    <module>house</module>
+    <module>format.xml</module>
     <module>mail-model</module>
     <module>proto</module>
     <module>sieve</module>
@@ -43,8 +45,10 @@
     <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=200m</culver.tests.jvm>
     <!-- Simulations run virtual threads on a scheduler of their own, and leave most of them unfinished. -->
     <culver.simulation.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</culver.simulation.jvm>
-    <!-- Tests that take minutes are left to ./mvnw -Pproofs verify: see docs/testing.md. -->
-    <excludedGroups>proof</excludedGroups>
+    <!-- ./mvnw verify leaves out slow tests, integration tests, proofs and packages. The profiles below add them: see docs/testing.md. -->
+    <excludedGroups>slow,proof</excludedGroups>
+    <skipITs>true</skipITs>
+    <culver.packages.phase>none</culver.packages.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -63,16 +67,18 @@
     <error-prone.version>2.52.0</error-prone.version>
     <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.83.1</grpc.version>
+    <jackson.version>2.23.0</jackson.version>
+    <jsoup.version>1.24.1</jsoup.version>
     <jspecify.version>1.0.0</jspecify.version>
     <jte.version>3.2.5</jte.version>
     <junit.version>6.1.3</junit.version>
     <kotlin.version>2.2.21</kotlin.version>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
-    <logback.version>1.5.21</logback.version>
+    <logback.version>1.6.8</logback.version>
     <lucene.version>10.6.0</lucene.version>
-    <micrometer.version>1.15.4</micrometer.version>
-    <micronaut.core.version>4.10.21</micronaut.core.version>
-    <micronaut.version>4.10.12</micronaut.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <micronaut.core.version>4.10.26</micronaut.core.version>
+    <micronaut.version>4.10.17</micronaut.version>
     <netty-tcnative.version>2.0.84.Final</netty-tcnative.version>
     <netty.version>4.2.18.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -87,12 +93,17 @@
     <rocksdb.version>11.8.1</rocksdb.version>
     <slf4j.version>2.0.17</slf4j.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <tika.version>3.3.1</tika.version>
+    <tika.version>3.3.3</tika.version>
     <zstd.version>1.5.7-28</zstd.version>
   </properties>
 
   <dependencyManagement>
     <dependencies>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-house</artifactId>
+        <version>${project.version}</version>
+      </dependency>
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-mail-model</artifactId>
@@ -179,6 +190,20 @@
         <version>${project.version}</version>
       </dependency>
 
+      <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-bom</artifactId>
+        <version>${micrometer.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -305,12 +330,6 @@
         <artifactId>archunit</artifactId>
         <version>${archunit.version}</version>
       </dependency>
-      <!-- As new as the test server for OpenID Connect needs it. -->
-      <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
-        <artifactId>jackson-annotations</artifactId>
-        <version>2.22</version>
-      </dependency>
       <dependency>
         <groupId>org.apache.httpcomponents.client5</groupId>
         <artifactId>httpclient5</artifactId>
@@ -339,18 +358,18 @@
       <dependency>
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
-        <version>1.22.0</version>
+        <version>1.22.1</version>
       </dependency>
       <dependency>
         <!-- Tika requires these versions of commons-io, -codec, -lang3 and -logging; its libraries require others. -->
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.21.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>commons-logging</groupId>
         <artifactId>commons-logging</artifactId>
-        <version>1.3.6</version>
+        <version>1.4.0</version>
       </dependency>
       <dependency>
         <groupId>gg.jte</groupId>
@@ -361,11 +380,6 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.micrometer</groupId>
-        <artifactId>micrometer-core</artifactId>
-        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>io.nayuki</groupId>
@@ -386,6 +400,12 @@
         <groupId>me.tongfei</groupId>
         <artifactId>progressbar</artifactId>
         <version>${progressbar.version}</version>
+      </dependency>
+      <dependency>
+        <!-- The version that Tika requires; Apache POI requires an older one. -->
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-collections4</artifactId>
+        <version>4.6.0</version>
       </dependency>
       <dependency>
         <!-- The version that Testcontainers needs. Micronaut manages an older one, which does not bring commons-codec. -->
@@ -411,7 +431,7 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-lang3</artifactId>
-        <version>3.20.0</version>
+        <version>3.21.0</version>
       </dependency>
       <dependency>
         <groupId>org.apache.lucene</groupId>
@@ -538,6 +558,11 @@
         <version>2.2.2</version>
       </dependency>
       <dependency>
+        <groupId>org.jsoup</groupId>
+        <artifactId>jsoup</artifactId>
+        <version>${jsoup.version}</version>
+      </dependency>
+      <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
@@ -616,11 +641,6 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.junit.jupiter</groupId>
-      <artifactId>junit-jupiter</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -682,6 +702,20 @@
           <groupId>gg.jte</groupId>
           <artifactId>jte-maven-plugin</artifactId>
           <version>${jte.version}</version>
+          <dependencies>
+            <!-- No template is in Kotlin, whose compiler is a download of 60 MB. -->
+            <dependency>
+              <groupId>gg.jte</groupId>
+              <artifactId>jte-kotlin</artifactId>
+              <version>${jte.version}</version>
+              <exclusions>
+                <exclusion>
+                  <groupId>org.jetbrains.kotlin</groupId>
+                  <artifactId>*</artifactId>
+                </exclusion>
+              </exclusions>
+            </dependency>
+          </dependencies>
         </plugin>
         <plugin>
           <groupId>org.vafer</groupId>
@@ -705,23 +739,7 @@
             <compilerArgs>
               <arg>-Xlint:${culver.lint}</arg>
               <arg>-Werror</arg>
-              <arg>-XDcompilePolicy=simple</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-              <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingCasesInEnumSwitch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
             </compilerArgs>
-            <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>${error-prone.version}</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>${nullaway.version}</version>
-              </path>
-            </annotationProcessorPaths>
           </configuration>
         </plugin>
         <plugin>
@@ -774,67 +792,6 @@
         </plugin>
       </plugins>
     </pluginManagement>
-
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>enforce</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireMavenVersion>
-                  <version>3.8.7</version>
-                </requireMavenVersion>
-                <dependencyConvergence/>
-                <banDuplicatePomDependencyVersions/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>org.mockito</exclude>
-                    <exclude>org.powermock</exclude>
-                    <exclude>org.projectlombok</exclude>
-                    <exclude>junit:junit</exclude>
-                    <exclude>io.netty:*:(,4.2.15.Final)</exclude>
-                  </excludes>
-                  <includes>
-                    <include>io.netty:netty-tcnative*</include>
-                  </includes>
-                </bannedDependencies>
-              </rules>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.diffplug.spotless</groupId>
-        <artifactId>spotless-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>format</id>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <phase>process-sources</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <executions>
-          <execution>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-    </plugins>
   </build>
 
   <profiles>
@@ -877,12 +834,207 @@
         <module>deploy</module>
       </modules>
     </profile>
-    <!-- ./mvnw -Pproofs verify also runs the tests that take too long for every change. -->
+    <!-- Each module has what only its tests need in a profile like this one. Without tests, none of it is downloaded or waited for. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.junit.jupiter</groupId>
+          <artifactId>junit-jupiter</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>integration-test</goal>
+                  <goal>verify</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./mvnw package -Dmaven.test.skip=true makes the packages. -->
+    <profile>
+      <id>tests-not-compiled</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+        </property>
+      </activation>
+      <properties>
+        <culver.packages.phase>package</culver.packages.phase>
+      </properties>
+    </profile>
+    <!-- So does -DskipTests. -->
+    <profile>
+      <id>tests-not-run</id>
+      <activation>
+        <property>
+          <name>skipTests</name>
+        </property>
+      </activation>
+      <properties>
+        <culver.packages.phase>package</culver.packages.phase>
+      </properties>
+    </profile>
+    <!-- -Dtest=NAME runs a test even if it is slow. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>proof</excludedGroups>
+      </properties>
+    </profile>
+    <!-- -Dit.test=NAME runs an integration test. -->
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>proof</excludedGroups>
+        <skipITs>false</skipITs>
+        <culver.packages.phase>package</culver.packages.phase>
+      </properties>
+    </profile>
+    <!-- ./mvnw -Pslow verify makes the packages, and runs the tests that ./mvnw verify leaves out, except the proofs. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <excludedGroups>proof</excludedGroups>
+        <skipITs>false</skipITs>
+        <culver.packages.phase>package</culver.packages.phase>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <groups>slow</groups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- ./mvnw -Pproofs verify runs all tests, and the proofs at their full size. -->
     <profile>
       <id>proofs</id>
       <properties>
         <excludedGroups>none</excludedGroups>
+        <skipITs>false</skipITs>
+        <culver.packages.phase>package</culver.packages.phase>
       </properties>
+    </profile>
+    <!-- ./mvnw -Plint test-compile checks code and dependencies. -->
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>enforce</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireMavenVersion>
+                      <version>3.8.7</version>
+                    </requireMavenVersion>
+                    <dependencyConvergence/>
+                    <banDuplicatePomDependencyVersions/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>org.mockito</exclude>
+                        <exclude>org.powermock</exclude>
+                        <exclude>org.projectlombok</exclude>
+                        <exclude>junit:junit</exclude>
+                        <exclude>io.netty:*:(,4.2.15.Final)</exclude>
+                      </excludes>
+                      <includes>
+                        <include>io.netty:netty-tcnative*</include>
+                      </includes>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Classes that were compiled without the linters would count as up to date. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>classes</id>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <phase>initialize</phase>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true -XepOpt:NullAway:HandleTestAssertionLibraries=true -Xep:MissingCasesInEnumSwitch:ERROR -Xep:JavaTimeDefaultTimeZone:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- ./mvnw -Psimulate -Dsimulate.seeds=1000 [-Dsimulate.first=1]: see docs/testing.md. -->
     <profile>
@@ -890,6 +1042,7 @@
       <properties>
         <culver.tests.jvm>--enable-native-access=ALL-UNNAMED</culver.tests.jvm>
         <test>SimulationTest</test>
+        <excludedGroups>proof</excludedGroups>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>
@@ -902,6 +1055,7 @@
       <properties>
         <culver.tests.jvm>--enable-native-access=ALL-UNNAMED</culver.tests.jvm>
         <test>ExactSearchTest</test>
+        <excludedGroups>proof</excludedGroups>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
       <build>

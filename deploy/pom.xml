@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.culver</groupId>
     <artifactId>culver</artifactId>
-    <version>0.1.0</version>
+    <version>0.4.0</version>
   </parent>
 
   <artifactId>culver-deploy</artifactId>
@@ -21,13 +21,9 @@
       <groupId>io.culver</groupId>
       <artifactId>culver-standalone</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.culver</groupId>
-      <artifactId>culver-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
+  <!-- The steps run in this order, and only if a profile of the parent sets their phase. -->
   <build>
     <plugins>
       <plugin>
@@ -39,7 +35,7 @@
             <goals>
               <goal>makeBom</goal>
             </goals>
-            <phase>prepare-package</phase>
+            <phase>${culver.packages.phase}</phase>
             <configuration>
               <outputFormat>json</outputFormat>
               <projectType>application</projectType>
@@ -57,7 +53,7 @@
             <goals>
               <goal>run</goal>
             </goals>
-            <phase>prepare-package</phase>
+            <phase>${culver.packages.phase}</phase>
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/runtime"/>
@@ -65,6 +61,12 @@
                 <delete>
                   <fileset dir="${project.build.directory}" includes="culver-*.tar.gz culver_*.deb"/>
                 </delete>
+                <property file="${project.basedir}/../standalone/target/version.properties"/>
+                <echo file="${project.build.directory}/VERSION" message="${number} (commit ${commit})${line.separator}"/>
+                <copy overwrite="true" todir="${project.build.directory}/control">
+                  <fileset dir="${project.basedir}/debian/control"/>
+                </copy>
+                <replace file="${project.build.directory}/control/control" token="[[commit]]" value="${commit}"/>
                 <exec executable="${java.home}/bin/jlink" failonerror="true">
                   <arg value="--output=${project.build.directory}/runtime"/>
                   <arg value="--add-modules=${culver.modules}"/>
@@ -104,7 +106,7 @@
             <goals>
               <goal>single</goal>
             </goals>
-            <phase>package</phase>
+            <phase>${culver.packages.phase}</phase>
             <configuration>
               <finalName>culver-${project.version}</finalName>
               <descriptors>
@@ -125,10 +127,10 @@
             <goals>
               <goal>jdeb</goal>
             </goals>
-            <phase>package</phase>
+            <phase>${culver.packages.phase}</phase>
             <configuration>
               <deb>${project.build.directory}/culver_${project.version}_amd64.deb</deb>
-              <controlDir>${project.basedir}/debian/control</controlDir>
+              <controlDir>${project.build.directory}/control</controlDir>
               <attach>false</attach>
               <verbose>false</verbose>
               <dataSet>
@@ -213,4 +215,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.culver</groupId>
+          <artifactId>culver-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

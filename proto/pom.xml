@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.culver</groupId>
     <artifactId>culver</artifactId>
-    <version>0.1.0</version>
+    <version>0.4.0</version>
   </parent>
 
   <artifactId>culver-proto</artifactId>
@@ -31,11 +31,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.grpc</groupId>
-      <artifactId>grpc-inprocess</artifactId>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -95,4 +90,23 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.grpc</groupId>
+          <artifactId>grpc-inprocess</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

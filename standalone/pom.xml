@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.culver</groupId>
     <artifactId>culver</artifactId>
-    <version>0.1.0</version>
+    <version>0.4.0</version>
   </parent>
 
   <artifactId>culver-standalone</artifactId>
@@ -182,62 +182,6 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <dependency>
-      <groupId>io.culver</groupId>
-      <artifactId>culver-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The schema of the Kubernetes API, for deploy/k8s. -->
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>certmanager-model</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-apps</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-autoscaling</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-networking</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.fabric8</groupId>
-      <artifactId>kubernetes-model-policy</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>playwright</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.opentelemetry.proto</groupId>
-      <artifactId>opentelemetry-proto</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>no.nav.security</groupId>
-      <artifactId>mock-oauth2-server</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.testcontainers</groupId>
-      <artifactId>testcontainers</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.standardwebhooks</groupId>
-      <artifactId>standardwebhooks</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
@@ -273,7 +217,7 @@
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
-              <!-- For the option "version" of the program. -->
+              <!-- Sieve scripts can ask for the version. -->
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
           </archive>
@@ -314,6 +258,44 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <!-- Number and commit, for the program and the packages. Git's directory is named, as the sources may lie in another repository. -->
+          <execution>
+            <id>version</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>generate-resources</phase>
+            <configuration>
+              <target>
+                <exec dir="${project.basedir}/.." errorproperty="git.error" executable="git" failifexecutionfails="false" outputproperty="git.output" resultproperty="git.result">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+                <condition else="unknown" property="commit" value="${git.output}">
+                  <equals arg1="${git.result}" arg2="0"/>
+                </condition>
+                <echo file="${project.build.directory}/version.properties" message="number=${project.version}${line.separator}commit=${commit}${line.separator}"/>
+                <!-- Only if it differs, or each build would make a new jar. -->
+                <copy overwrite="true" todir="${project.build.outputDirectory}/io/culver/standalone/server">
+                  <fileset dir="${project.build.directory}" includes="version.properties">
+                    <different targetdir="${project.build.outputDirectory}/io/culver/standalone/server"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+          <!-- The file "built" tells ./culver that the jars are complete. -->
+          <execution>
+            <id>incomplete</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <target>
+                <delete file="${project.build.directory}/built" quiet="true"/>
+              </target>
+            </configuration>
+          </execution>
           <!-- Jars changed for the JVM's record, which has no classes of signed jars, nor those of Java 5. Each start would
                read the checksums in the manifest of signed ones. -->
           <execution>
@@ -358,6 +340,7 @@
                   <patternset includes="librocksdbjni-linux64.so linux/amd64/*.so META-INF/native/*.so"/>
                   <mapper type="flatten"/>
                 </unzip>
+                <touch file="${project.build.directory}/built" verbose="false"/>
               </target>
             </configuration>
           </execution>
@@ -365,4 +348,79 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>maven.test.skip</name>
+          <value>!true</value>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>io.culver</groupId>
+          <artifactId>culver-house</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.culver</groupId>
+          <artifactId>culver-testkit</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <!-- The schema of the Kubernetes API, for deploy/k8s. -->
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>certmanager-model</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-apps</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-autoscaling</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-networking</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-policy</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId>
+          <artifactId>playwright</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.opentelemetry.proto</groupId>
+          <artifactId>opentelemetry-proto</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>no.nav.security</groupId>
+          <artifactId>mock-oauth2-server</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.testcontainers</groupId>
+          <artifactId>testcontainers</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>com.standardwebhooks</groupId>
+          <artifactId>standardwebhooks</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

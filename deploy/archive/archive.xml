@@ -27,6 +27,10 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
+      <source>${project.build.directory}/VERSION</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${project.build.directory}/bom.json</source>
       <destName>sbom.cdx.json</destName>
       <fileMode>0644</fileMode>

@@ -60,48 +60,66 @@ is_node() {
     return 1
 }
 
-# with_dots COMMAND...: runs the command, prints a dot every two seconds meanwhile, and ends the line.
-with_dots() {
-    (while sleep 2 3>&- && kill -0 $$; do printf . >&3; done) 3>&2 >/dev/null 2>&1 &
-    dots=$!
-    status=0
-    "$@" || status=$?
-    { kill "$dots" && wait "$dots"; } 2>/dev/null || true
-    echo >&2
-    return "$status"
-}
-
 # lacks RECORD: whether the record is missing or outdated, and this user can make it.
 lacks() {
     ! [ "$1" -nt "$jar" ] && [ -w "${cache%/*}" ]
 }
 
-# train SECONDS: runs a server and commands that use it, and records what they load, unless there is a record. With it,
-# Culver starts in less than half the time. Commands have a record of their own, as the JVM loads all classes of one.
+# train SECONDS [COMMAND...]: runs a server and commands that use it, and records what they load, unless there is a record.
+# With it, Culver starts in less than half the time. Commands have a record of their own, as the JVM loads all classes of one.
 # If clients use the server for these seconds, the record also has how methods are used, and Culver is fast sooner.
+# The command, such as nice, starts the run.
 train() {
     record=$cache
-    time="about a minute"
-    if [ "$1" != 0 ]; then
-        record=$cache.thorough
-        time="a minute or two"
-    fi
+    [ "$1" = 0 ] || record=$cache.thorough
     lacks "$record" || return 0
-    printf 'culver: preparing fast starts (once, %s) ' "$time" >&2
-    rm -f "$cache" # not emptied: a running server has mapped it, and would crash
-    : >"$cache" # others that start now do not wait, and use no record
-    with_dots training_run "$1" || echo "culver: that failed, so starts will take longer" >&2
-    [ "$1" = 0 ] || : >"$record" # only its date matters
+    echo 'culver: preparing fast starts (once, a minute or two)' >&2
+    # One run at a time: a link names the process of the run. Its files have that number, too.
+    trainer=$(exec /bin/sh -c 'echo $PPID') # in the background, $$ is the server
+    claim=$cache.training
+    while other=$(readlink "$claim") && [ "$other" != "$trainer" ] && kill -0 "$other" 2>/dev/null; do
+        sleep 1
+    done
+    [ -z "$other" ] || rm -f "$claim" "$cache.$other".* # that run was killed
+    ln -s "$trainer" "$claim" || return 0
+    if lacks "$record"; then
+        : >"$cache.$trainer.began"
+        if ! training_run "$@"; then
+            echo 'culver: that failed, so starts will take longer' >&2
+            rm -f "$cache" # not emptied: a running server has mapped it, and would crash
+            : >"$cache"    # an empty record is not used, and not made again
+        fi
+        [ "$1" = 0 ] || : >"$record" # only its date matters
+        ! [ "$jar" -nt "$cache.$trainer.began" ] || rm -f "$cache" "$record" # the jar was replaced meanwhile
+    fi
+    rm -f "$cache.$trainer".* "$claim"
 }
 
 # Servers and commands may start at any time, so records get their names only when they are whole.
 training_run() {
+    seconds=$1
+    shift
+    part=$cache.$trainer
     # shellcheck disable=SC2086 # the options are words
-    "$java" $always ${natives:+"-Djava.library.path=$natives"} "-XX:AOTCacheOutput=$cache.part" \
-        -cp "$jar" io.culver.standalone.TrainingRun "$1" \
-        "$java" $always ${natives:+"-Djava.library.path=$natives"} $short "-XX:AOTCacheOutput=$cache.commands.part" \
+    "$@" "$java" $always ${natives:+"-Djava.library.path=$natives"} "-XX:AOTCacheOutput=$part.server" \
+        -cp "$jar" io.culver.standalone.TrainingRun "$seconds" \
+        "$java" $always ${natives:+"-Djava.library.path=$natives"} $short "-XX:AOTCacheOutput=$part.commands" \
         -cp "$jar" io.culver.standalone.TrainingCommands \
-        >/dev/null 2>&1 && mv -f "$cache.part" "$cache" && mv -f "$cache.commands.part" "$cache.commands"
+        >/dev/null 2>&1 && mv -f "$part.commands" "$cache.commands" && mv -f "$part.server" "$cache"
+}
+
+# train_later SECONDS: returns at once. If this process still runs after the seconds, trains at the lowest priority.
+train_later() {
+    lacks "$cache" || return 0
+    (
+        waited=0
+        while [ "$waited" -lt "$1" ]; do
+            sleep 1
+            kill -0 $$ || exit 0
+            waited=$((waited + 1))
+        done
+        train 0 nice -n 19
+    ) </dev/null >/dev/null 2>&1 &
 }
 
 launch() {
@@ -121,10 +139,7 @@ launch() {
         serve | demo)
             # Programs that renew certificates or rotate logs send SIGHUP, which would end Java. A closed terminal may.
             [ -t 0 ] || trap '' HUP
-            if [ "$1" = demo ] && lacks "$cache"; then
-                "$java" -cp "$jar" io.culver.standalone.DemoPorts "$@"
-            fi
-            train 0
+            (train_later 60) # in a subshell, so that the server has no child to wait for
             kind=-XX:+ExitOnOutOfMemoryError
             if ! is_node "$@"; then
                 kind="$kind $thrifty $(memory_options)"
@@ -137,7 +152,7 @@ launch() {
             ;;
     esac
     # The JVM cannot use the record with some options, such as a heap above 32 GB, and need not report that.
-    [ -s "$cache" ] || cache=
+    [ -s "$cache" ] && ! [ "$jar" -nt "$cache" ] || cache=
 
     # shellcheck disable=SC2086 # the options are words
     exec "$java" $always ${natives:+"-Djava.library.path=$natives"} ${cache:+"-XX:AOTCache=$cache" "-Xlog:aot*=off"} \

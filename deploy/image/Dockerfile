@@ -1,4 +1,4 @@
-# The image of all roles. In the root of the project, after ./mvnw package:
+# The image of all roles. In the root of the project, after ./mvnw package -Dmaven.test.skip=true:
 #   docker build -f deploy/image/Dockerfile -t culver:VERSION .
 FROM debian:bookworm-slim AS files
 ADD deploy/target/culver-*-linux-x64.tar.gz /image/opt/

@@ -30,4 +30,4 @@ patches:
 images:
   - name: culver
     newName: registry.example.org/culver
-    newTag: 0.1.0
+    newTag: 0.4.0

@@ -40,4 +40,15 @@ public record AccountsConfig(
         return new AccountsConfig(
                 hashingThreads, HASH_MEMORY, "", false, Countries.NONE, SealingKeys.none());
     }
+
+    /** These settings with the least memory for a hash, for tests that are not about passwords. */
+    public AccountsConfig withCheapHashes() {
+        return new AccountsConfig(
+                hashingThreads,
+                DataSize.ofKibibytes(8),
+                defaultDomain,
+                scram,
+                countries,
+                credentialKeys);
+    }
 }

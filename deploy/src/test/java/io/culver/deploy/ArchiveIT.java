@@ -1,46 +1,85 @@
 package io.culver.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive on a machine that has nothing else: neither Java nor any program on the path. */
 class ArchiveIT {
     private static final Pattern TLS_PORT = Pattern.compile("port (\\d+) with TLS");
+    private static final Pattern VERSION =
+            Pattern.compile(
+                    "(\\d+\\.\\d+\\.\\d+) \\(commit (\\p{XDigit}{8,}(?:-dirty)?|unknown)\\)");
+    private static final Duration POLL = Duration.ofSeconds(1);
 
     @TempDir private Path folder;
 
     @Test
     void servesMailAtTheFirstCommand() throws IOException, InterruptedException {
-        Path home = unpacked();
-        // An empty record, so that this test takes no time for a training run.
-        Files.createFile(home.resolve("app/culver.aot"));
-        servesMail(home);
+        servesMail(unpacked(), () -> {});
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 5)
+    @Timeout(value = 15, unit = TimeUnit.MINUTES, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void startsFasterAfterATrainingRun() throws IOException, InterruptedException {
         Path home = unpacked();
-        servesMail(home);
-        assertTrue(Files.size(home.resolve("app/culver.aot")) > 0);
+        Path record = home.resolve("app/culver.aot");
+        Path training = home.resolve("app/culver.aot.training");
+        servesMail(
+                home,
+                () -> {
+                    assertFalse(Files.exists(record), "the server has waited for the record");
+                    while (!Files.exists(record) || Files.isSymbolicLink(training)) {
+                        LockSupport.parkNanos(POLL.toNanos());
+                    }
+                });
+        assertTrue(Files.size(record) > 0);
         assertTrue(Files.size(home.resolve("app/culver.aot.commands")) > 0);
-        servesMail(home);
+        servesMail(home, () -> {});
+    }
+
+    @Test
+    void bothPackagesNameNumberAndCommit() throws IOException, InterruptedException {
+        Path home = unpacked();
+        String version = Files.readString(home.resolve("VERSION")).strip();
+        Matcher parts = VERSION.matcher(version);
+        assertTrue(parts.matches(), version);
+        assertEquals(Files.exists(Path.of("../.git")), !parts.group(2).equals("unknown"), version);
+        assertEquals("culver " + version, output(home + "/bin/culver", "--version").strip());
+
+        Path debian = only(Path.of("target"), "culver_" + parts.group(1) + "_amd64.deb");
+        String control = output("dpkg-deb", "--field", debian.toString());
+        assertTrue(control.contains("Built from commit " + parts.group(2) + "."), control);
+    }
+
+    private static String output(String... command) throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), output);
+        return output;
     }
 
     private Path unpacked() throws IOException, InterruptedException {
@@ -63,7 +102,8 @@ class ArchiveIT {
         return found.getFirst().toAbsolutePath();
     }
 
-    private void servesMail(Path home) throws IOException, InterruptedException {
+    private void servesMail(Path home, Runnable beforeItStops)
+            throws IOException, InterruptedException {
         var command =
                 new ProcessBuilder(
                         home.resolve("bin/culver").toString(),
@@ -98,6 +138,7 @@ class ArchiveIT {
                                 .toString()
                                 .contains("Subject: "));
             }
+            beforeItStops.run();
             process.destroy();
             assertEquals(143, process.waitFor());
         } finally {

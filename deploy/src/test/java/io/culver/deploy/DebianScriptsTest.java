@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The scripts of the Debian package, in a directory of their own. Programs that would change this
  * machine only print their arguments.
  */
+@Tag("slow")
 class DebianScriptsTest {
     private static final String EXCEPTION =
             "etc/systemd/system/culver.service.d/00-open-socket.conf";

@@ -10,16 +10,18 @@ import io.culver.imap.netty.TlsFiles;
 import io.culver.testkit.transcript.TranscriptHost;
 import io.culver.testkit.transcript.Transcripts;
 import io.culver.testkit.transcript.Transport;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicContainer;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -34,23 +36,29 @@ class TranscriptsTest {
     /** One server for each transport, so that all transports are tested at the same time. */
     private static final Map<Transport, CulverHost> SERVERS = new EnumMap<>(Transport.class);
 
-    @BeforeAll
-    static void start() throws Exception {
-        TlsFiles certificate = ScratchCertificate.in(folder);
-        for (Transport transport : Transport.values()) {
-            Optional<TlsFiles> tls = Optional.of(certificate).filter(_ -> transport.isEncrypted());
-            SERVERS.put(transport, new CulverHost(tls));
-        }
-    }
-
     @AfterAll
     static void stop() {
         SERVERS.values().forEach(CulverHost::close);
     }
 
     @TestFactory
-    Stream<DynamicContainer> sessions() {
-        return Arrays.stream(Transport.values())
+    Stream<DynamicContainer> sessions() throws Exception {
+        return over(EnumSet.of(Transport.PLAIN));
+    }
+
+    @TestFactory
+    @Tag("slow")
+    Stream<DynamicContainer> sessionsOverOtherTransports() throws Exception {
+        return over(EnumSet.complementOf(EnumSet.of(Transport.PLAIN)));
+    }
+
+    private static Stream<DynamicContainer> over(Set<Transport> transports) throws Exception {
+        TlsFiles certificate = ScratchCertificate.in(Files.createTempDirectory(folder, "tls"));
+        for (Transport transport : transports) {
+            Optional<TlsFiles> tls = Optional.of(certificate).filter(_ -> transport.isEncrypted());
+            SERVERS.put(transport, new CulverHost(tls));
+        }
+        return transports.stream()
                 .map(transport ->
                         dynamicContainer(container ->
                                 container

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -18,9 +19,20 @@ class SimulationTest {
     private static final long FIRST = Long.getLong("simulate.first", 1);
 
     @Test
+    @Tag("slow")
     void noSeedFindsViolations() {
+        RunStatistics statistics = simulate(FIRST, SEEDS);
+        assertTrue(SEEDS < 20 || statistics.outlined() > 0, "no commit was decided on an outline");
+    }
+
+    @Test
+    void noneOfEightFurtherSeedsFindsViolations() {
+        var _ = simulate(28, 8);
+    }
+
+    private static RunStatistics simulate(long first, int seeds) {
         RunStatistics statistics = new RunStatistics();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+        for (long seed = first; seed < first + seeds; seed++) {
             Simulation.Outcome outcome = Simulation.run(seed, false, Defect.NONE);
             if (!outcome.violations().isEmpty()) {
                 System.out.println(statistics);
@@ -29,7 +41,7 @@ class SimulationTest {
             statistics.add(outcome);
         }
         System.out.println(statistics);
-        assertTrue(SEEDS < 20 || statistics.outlined() > 0, "no commit was decided on an outline");
+        return statistics;
     }
 
     private static String report(Simulation.Outcome outcome) {
@@ -48,6 +60,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void sameSeedRepeatsRun() {
         long first = Simulation.run(7, false, Defect.NONE).trace();
         assertEquals(first, Simulation.run(7, true, Defect.NONE).trace());

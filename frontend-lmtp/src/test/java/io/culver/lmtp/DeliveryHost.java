@@ -144,7 +144,7 @@ final class DeliveryHost implements AutoCloseable {
         service =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                AccountsConfig.of(1),
+                                AccountsConfig.of(1).withCheapHashes(),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -315,6 +316,7 @@ class DeliveryTest {
 
     /** An outage never makes mail bounce. */
     @Test
+    @Tag("slow")
     void defersMailWhileTheMailboxServiceIsAway() throws Exception {
         client.play(
                 """

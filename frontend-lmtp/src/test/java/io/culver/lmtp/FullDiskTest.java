@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The disk for incoming messages is full: the MTA keeps those that do not fit in memory. Needs a
  * small file system, which only root may mount.
  */
+@Tag("slow")
 class FullDiskTest {
     private static final String LINE = "x".repeat(998) + "\r\n";
 

@@ -43,7 +43,7 @@ public sealed interface Origin {
      * The client of a login, as its front end reported it when the change was made.
      *
      * @param program from its ID command; empty without one
-     * @param address absent from front ends of 6afb5745
+     * @param address absent from front ends of version 0.2
      */
     record Client(String program, Optional<InetAddress> address) {
         public static final Client UNKNOWN = new Client("", Optional.empty());

@@ -13,6 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -105,6 +106,7 @@ class HostileMailTest {
      */
     @ParameterizedTest
     @MethodSource("bombs")
+    @Tag("slow")
     void takesLinearTime(Bomb bomb) {
         long small = processorNanos(bomb.make(LARGEST_MESSAGE / 16));
         long large = processorNanos(bomb.make(LARGEST_MESSAGE / 2));

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -125,6 +126,7 @@ final class MailGeneratorTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1024, 1025, 4096, 4097, 65_535, 1_000_001})
+    @Tag("slow")
     void generatesALargeMessageOfExactlyItsSize(long size) throws IOException {
         for (int extra = 0; extra < 80; extra++) {
             try (InputStream in = generator(5).large(new DataSize(size + extra))) {

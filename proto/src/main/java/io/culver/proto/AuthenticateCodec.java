@@ -9,9 +9,9 @@ import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.ScramProof;
 import java.net.InetAddress;
 
-/** Logins by {@code Authenticate}, for processes up to commit 6afb5745. It gets no new methods. */
+/** Logins by {@code Authenticate}, for processes up to version 0.2. It gets no new methods. */
 public final class AuthenticateCodec {
-    /** Front ends of commit 2f6b57b do not describe the client. */
+    /** Front ends of version 0.1 do not describe the client. */
     private static final LoginClient UNKNOWN =
             new LoginClient(InetAddress.getLoopbackAddress(), "", "", "");
 

@@ -99,7 +99,7 @@ public final class LoginCodec {
     /**
      * Decodes who has logged in.
      *
-     * @param login the name in the request: nodes of commit 2f6b57b return none
+     * @param login the name in the request: nodes of version 0.1 return none
      */
     public static Identity decode(AuthenticateResponse message, String login) {
         return new Identity(

@@ -32,11 +32,13 @@ import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.store.FSDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** Searches of attached documents, and the effects of hostile ones on others. */
+@Tag("slow")
 class AttachmentSearchTest {
     private static final AccountId ANNE = new AccountId(new UUID(0, 1));
     private static final Duration LONG = Duration.ofSeconds(60);

@@ -111,7 +111,7 @@ class BothServicesTest {
         mailbox =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                AccountsConfig.of(1),
+                                AccountsConfig.of(1).withCheapHashes(),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import javax.management.JMException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -88,6 +89,7 @@ class NodeBoundsTest {
 
     /** Needs a small file system, which only root may mount. */
     @Test
+    @Tag("slow")
     void aFullDiskEvictsTheOldestIndexes() throws Exception {
         Path disk = Files.createDirectory(folder.resolve("disk"));
         assumeTrue(

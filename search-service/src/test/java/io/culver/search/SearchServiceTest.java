@@ -40,6 +40,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -150,6 +151,7 @@ class SearchServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void aRestartWhileIndexingLosesNothing() throws IOException {
         int messages = 1_000;
         ModSeq seq = ModSeq.ZERO;
@@ -170,6 +172,7 @@ class SearchServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void retriesUntilTheLogCanBeRead() {
         feed.append(ANNE, "Subject: hello\r\n\r\n");
         feed.setDown(true);
@@ -232,6 +235,7 @@ class SearchServiceTest {
     }
 
     @Test
+    @Tag("slow")
     void rebuildsTheIndexOfAnAccountWithAnotherHistory() throws Exception {
         feed.append(ANNE, "Subject: old one\r\n\r\n");
         assertFound(ANNE, subject("o"), feed.append(ANNE, "Subject: old two\r\n\r\n"), 1, 2);

@@ -6,6 +6,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /** Scripts that need too much end in bounded time and memory, most of them with an error. */
@@ -58,6 +59,7 @@ class HostileScriptTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> texts() {
         String value = "${a}".repeat(60);
         return Stream.of(
@@ -85,6 +87,7 @@ class HostileScriptTest {
 
     /** Headers that take long to parse, but have little to compare. */
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> headers() {
         String words = "Subject: " + "=?utf-8?q??=".repeat(80_000) + "\r\n\r\n";
         String addresses = "To: " + "a@b.c, ".repeat(140_000) + "\r\n\r\n";
@@ -127,6 +130,7 @@ class HostileScriptTest {
     }
 
     @TestFactory
+    @Tag("slow")
     Stream<DynamicTest> parts() {
         String deep = each(150, "Content-Type: multipart/mixed; boundary=b%1$d.\r\n\r\n--b%1$d.\r");
         String many =

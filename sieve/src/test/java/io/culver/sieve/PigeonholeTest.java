@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * difference in a comment: {@code # Pigeonhole: …}. Needs {@code sieve-test} of Debian's
  * dovecot-sieve.
  */
+@Tag("slow")
 class PigeonholeTest {
     private static final Path PROGRAM = Path.of("/usr/bin/sieve-test");
     private static final String DIFFERS = "# Pigeonhole: ";

@@ -4,6 +4,7 @@ import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.DnsCaching;
+import io.culver.standalone.server.ThisVersion;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
@@ -77,12 +78,10 @@ public final class Culver {
         return culver;
     }
 
-    /** Reads the version from the manifest of the program's jar. */
     static final class Version implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = Culver.class.getPackage().getImplementationVersion();
-            return new String[] {"culver " + (version == null ? "(not packaged)" : version)};
+            return new String[] {"culver " + ThisVersion.read()};
         }
     }
 }

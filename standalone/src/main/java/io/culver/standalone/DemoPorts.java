@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Ends with 1 if a port of {@code culver demo} is in use, before a build or a training run takes
- * minutes. {@code ./culver} runs this file as source, so it can use nothing but the JDK. All other
- * mistakes in the arguments are left to the command.
+ * Ends with 1 if a port of {@code culver demo} is in use, before a build takes minutes. {@code
+ * ./culver} runs this file as source, so it can use nothing but the JDK. All other mistakes in the
+ * arguments are left to the command.
  */
 public final class DemoPorts {
     /** As in {@code culver.yml}; the demo picks free ports for the others. */

@@ -34,6 +34,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.io.file.PathUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -83,6 +84,7 @@ class ManifestsTest {
 
     @ParameterizedTest
     @MethodSource("overlays")
+    @Tag("slow")
     void overlaysHaveKnownFieldsAndKeys(Path overlay) throws IOException, InterruptedException {
         List<KubernetesResource> resources = resources(overlay);
         Map<String, Object> file = new HashMap<>();

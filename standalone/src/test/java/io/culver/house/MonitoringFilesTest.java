@@ -14,6 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The files for Prometheus and Grafana fit the metrics and the pages for operators. */
@@ -85,6 +86,7 @@ class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("slow")
     void prometheusAcceptsTheRules() throws IOException, InterruptedException {
         Path folder = tree.root().resolve("deploy/prometheus");
         Process test;

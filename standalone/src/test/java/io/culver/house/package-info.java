@@ -1,7 +1,4 @@
-/**
- * Tests of the project's rules: those that STYLE.md marks as enforced, and that documents match the
- * code.
- */
+/** Tests that documents and manifests match the program. */
 @NullMarked
 package io.culver.house;
 

@@ -28,9 +28,11 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code culver absence}; the replies that the relay gets show its effect. */
+@Tag("slow")
 class AbsenceNoteTest extends FilteredMailRig {
     @Test
     void theNoteArrivesAsItWasWritten() throws IOException, MessagingException {

@@ -19,12 +19,14 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code culver account}: names, states and lists of accounts. */
+@Tag("slow")
 class AccountCommandTest {
     private static final Pattern SUBCOMMAND = Pattern.compile("^  ([a-z]+) ");
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Adds the accounts of a file, and prints the time for 1,000 of them. {@code
  * -Dculver.added-accounts=20000} sets another number.
  */
+@Tag("slow")
 class AddAccountsTest {
     private static final int MANY = Integer.getInteger("culver.added-accounts", 1_000);
 

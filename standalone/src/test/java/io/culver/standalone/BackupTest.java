@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code culver backup} copies what was acknowledged before, while clients append messages. */
+@Tag("slow")
 class BackupTest {
     private static final byte[] MAIL = "Subject: x\r\n\r\ny".getBytes(StandardCharsets.US_ASCII);
 

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code culver account history --sessions} names the session of each change. */
+@Tag("slow")
 class ChangeSessionsTest {
     private static final String NAME = "\\p{XDigit}{8}";
 

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code culver account app-password}, {@code second-factor} and {@code acts-for-others}; logins
  * check their effect.
  */
+@Tag("slow")
 class CredentialCommandsTest {
     private static final String REFUSED = "NO [AUTHENTICATIONFAILED] Authentication failed";
 

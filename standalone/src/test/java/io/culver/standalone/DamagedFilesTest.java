@@ -15,6 +15,9 @@ import io.culver.testkit.disk.FileDamage;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * One bit flips in a file of a server that was killed. Then all mail is served and found, or a
  * message names the file; no wrong mail is served, and no UID is given twice.
  */
+@Tag("slow")
 class DamagedFilesTest {
     private static final String USER = "ada";
     private static final String LOG = ".*\\.log";
@@ -131,9 +135,11 @@ class DamagedFilesTest {
     }
 
     @Test
-    @Tag("proof")
-    void twoHundredDamagedFilesAreHarmlessOrNamed() throws IOException {
-        damage(Integer.getInteger("damage.files", 200), Long.getLong("damage.seed", 2));
+    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    void manyDamagedFilesAreHarmlessOrNamed() throws IOException {
+        damage(
+                Integer.getInteger("damage.files", ProofSize.of(30, 200)),
+                Long.getLong("damage.seed", 2));
     }
 
     /** The files by their names without numbers. */

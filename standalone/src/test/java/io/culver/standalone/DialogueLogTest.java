@@ -25,9 +25,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** When a dialogue is logged, and its bounds. */
+@Tag("slow")
 class DialogueLogTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final List<InetAddress> CLIENT = List.of(InetAddress.ofLiteral("192.0.2.7"));

@@ -30,11 +30,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** What a support desk can follow: the dialogues of clients, and notifications. */
+@Tag("slow")
 class DialogueTest {
     private static final String HERE = "--address=127.0.0.1";
     private static final String LOGIN = "a LOGIN ada \"correct horse\"\n";

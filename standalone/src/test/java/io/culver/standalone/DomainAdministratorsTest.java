@@ -29,9 +29,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the administrators of one domain can do with it, at two nodes. */
+@Tag("slow")
 class DomainAdministratorsTest {
     private static final DomainName OWN = new DomainName("own.example");
     private static final LoginName ADA = new LoginName("ada@own.example");

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands and logins with either spelling of a domain. RFC 5890 §2.3.2.1 */
+@Tag("slow")
 class DomainSpellingsTest {
     private static final String UNICODE = "@bücher.example";
     private static final String ASCII = "@xn--bcher-kva.example";

@@ -17,6 +17,8 @@ import io.culver.operations.listing.ListAccounts;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.List;
@@ -24,11 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes that share a keyspace. */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class DomainsOnCassandraIT {
     private static final DomainName DOMAIN = new DomainName("a.example");
 

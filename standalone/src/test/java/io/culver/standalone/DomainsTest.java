@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
+import io.culver.standalone.server.ThisVersion;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -20,10 +21,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Domains, lists of accounts and the cluster's state in a running server. */
+@Tag("slow")
 class DomainsTest {
     @TempDir private static Path data;
     private static CulverServer server;
@@ -231,7 +234,8 @@ class DomainsTest {
                             "search node this process: ready",
                             "front end this process: sessions 1",
                             "store embedded: responds",
-                            "tasks: 0 running, 0 waiting");
+                            "tasks: 0 running, 0 waiting",
+                            "version of this node: " + ThisVersion.read());
             Eventually.eventually(() -> run("cluster status").equals(expected));
         }
     }

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands for receivers and events, with a server and a mail program. */
+@Tag("slow")
 class EventCommandTest {
     private static final byte[] MAIL =
             "From: eve@example.com\r\nSubject: harbour\r\n\r\nText\r\n"

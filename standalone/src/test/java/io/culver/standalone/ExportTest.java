@@ -19,10 +19,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code culver import} restores exactly what {@code culver export} has written. */
+@Tag("slow")
 class ExportTest {
     private static final List<String> FORMATS = List.of("maildir", "mbox");
 

@@ -5,29 +5,43 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.config.ConfigFile;
+import io.culver.testkit.Eventually;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script {@code culver} in a fresh checkout, whose build fails in its second module. */
+/** The script {@code culver} in a fresh checkout, with scripts in the place of Maven and Java. */
+@Tag("slow")
+@Timeout(120)
 class FirstBuildTest {
-    private static final String MAVEN =
+    private static final String FAILS =
             """
-            #!/bin/sh
-            echo '[INFO] Building culver-mail-model 0.1.0             [1/9]'
+            echo '[INFO] Building culver-mail-model 0.4.0             [1/9]'
             echo '[INFO] Building jar: /somewhere/culver-mail-model.jar'
-            echo '[INFO] Building culver-proto 0.1.0                  [2/9]'
+            echo '[INFO] Building culver-proto 0.4.0                  [2/9]'
             echo '[ERROR] no space left'
             exit 1
+            """;
+
+    /** Writes the jar, and completes the build once the file "go" exists. */
+    private static final String WAITS =
+            """
+            mkdir -p standalone/target
+            echo build >>standalone/target/culver-standalone.jar
+            until [ -e go ]; do sleep 0.1; done
+            touch standalone/target/built
             """;
 
     @TempDir private Path checkout;
@@ -42,33 +56,36 @@ class FirstBuildTest {
                         "deploy/archive/launch.sh",
                         "standalone/src/main/java/io/culver/standalone/DemoPorts.java",
                         "standalone/src/main/java/io/culver/standalone/package-info.java")) {
-            Files.createDirectories(checkout.resolve(name).getParent());
-            Files.copy(
-                    Path.of("..", name),
-                    checkout.resolve(name),
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            Path copy = checkout.resolve(name);
+            Files.createDirectories(copy.getParent());
+            Files.copy(Path.of("..", name), copy, StandardCopyOption.COPY_ATTRIBUTES);
+            Files.setLastModifiedTime(copy, FileTime.fromMillis(0));
         }
-        assertTrue(Files.writeString(checkout.resolve("mvnw"), MAVEN).toFile().setExecutable(true));
+        script("mvnw", FAILS);
+        script("jdk/bin/java", "echo started");
+        script("jdk/bin/javac", "");
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"25\"\n");
     }
 
     @Test
     void namesEachModuleAndThenTheError() throws IOException, InterruptedException {
-        String output = failure("demo", "--port=0", "--tls-port=0");
         assertEquals(
                 List.of(
-                        "culver: building (once, some minutes)",
+                        "culver: building (once, about two minutes)",
                         "culver: [1/9] culver-mail-model",
                         "culver: [2/9] culver-proto",
                         "[ERROR] no space left",
                         "culver: the build failed; its output is above"),
-                output.lines().map(line -> line.replaceAll("[ .]+$", "")).toList());
+                output(culver("--help").start(), 1));
     }
 
     @Test
     void reportsAPortInUseBeforeItBuilds() throws IOException, InterruptedException {
         try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             int port = taken.getLocalPort();
-            String output = failure("demo", "--port=0", "--tls-port", "" + port);
+            ProcessBuilder demo = culver("demo", "--port=0", "--tls-port", "" + port);
+            demo.environment().put("CULVER_JAVA_HOME", System.getProperty("java.home"));
+            String output = output(demo.start(), 1).toString();
             assertTrue(
                     output.contains(
                             port + ": Address already in use; give another port by --tls-port"),
@@ -86,14 +103,117 @@ class FirstBuildTest {
                         value));
     }
 
-    private String failure(String... arguments) throws IOException, InterruptedException {
+    @Test
+    void saysThatABuildWasInterruptedAndDiscardsWhatItLeft() throws Exception {
+        Process first = beginBuild();
+
+        assertTrue(first.toHandle().destroy());
+
+        assertEquals(
+                "culver: the build was interrupted; run the command again",
+                output(first, 143).getLast());
+        assertNextRunBuildsAnew();
+    }
+
+    @Test
+    void discardsWhatABuildLeftThatWasKilled() throws Exception {
+        Process first = beginBuild();
+        List<ProcessHandle> maven = first.descendants().toList();
+
+        first.destroyForcibly().waitFor();
+        maven.forEach(ProcessHandle::destroyForcibly);
+
+        assertNextRunBuildsAnew();
+    }
+
+    @Test
+    void aSecondRunWaitsForTheBuildOfTheFirst() throws Exception {
+        Process first = beginBuild();
+
+        Process second = culver("--help").start();
+
+        assertEquals(
+                "culver: waiting for another build of this checkout",
+                second.inputReader().readLine());
+        Files.createFile(checkout.resolve("go"));
+        assertEquals("started", output(first, 0).getLast());
+        assertEquals(List.of("started"), output(second, 0));
+        assertEquals(List.of("build"), Files.readAllLines(jar()));
+    }
+
+    @Test
+    void saysThatTheCheckoutIsReadOnly() throws IOException, InterruptedException {
+        ProcessBuilder culver = culver("--help");
+        if (System.getProperty("user.name").equals("root")) { // who may write anywhere
+            culver.command().addAll(0, List.of("setpriv", "--reuid=65534"));
+        }
+        Files.setPosixFilePermissions(checkout, PosixFilePermissions.fromString("r-xr-xr-x"));
+
+        assertEquals(
+                List.of(
+                        "culver: cannot build, because %s is read-only;"
+                                        .formatted(checkout.toRealPath())
+                                + " copy the checkout to a directory of your own"),
+                output(culver.start(), 1));
+    }
+
+    @Test
+    void saysWhichJdkItNeeds() throws IOException, InterruptedException {
+        script("mvnw", WAITS);
+        Files.writeString(checkout.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
+        // Without the usual folders, where this machine has its JDK 25.
+        Path search = checkout.resolve(".mvn/jdk.sh");
+        Files.writeString(
+                search, Files.readString(search).replaceAll("(?s)/usr/lib/jvm.*?; do", "; do"));
+        ProcessBuilder culver = culver("--help");
+        culver.environment().remove("JAVA_HOME");
+        culver.environment().merge("PATH", checkout + "/jdk/bin:", (path, bin) -> bin + path);
+
+        assertEquals(
+                List.of(
+                        "culver: no JDK 25 found. Install one (for example Eclipse Temurin 25) or"
+                                + " set CULVER_JAVA_HOME to it"),
+                output(culver.start(), 1));
+    }
+
+    private Process beginBuild() throws IOException {
+        script("mvnw", WAITS);
+        Process culver = culver("--help").start();
+        Eventually.eventually(() -> jar().toFile().length() > 0);
+        return culver;
+    }
+
+    private void assertNextRunBuildsAnew() throws IOException, InterruptedException {
+        Files.createFile(checkout.resolve("go"));
+        assertEquals("started", output(culver("--help").start(), 0).getLast());
+        assertEquals(List.of("build"), Files.readAllLines(jar()));
+        assertEquals(List.of("started"), output(culver("--help").start(), 0));
+    }
+
+    private Path jar() {
+        return checkout.resolve("standalone/target/culver-standalone.jar");
+    }
+
+    private void script(String name, String text) throws IOException {
+        Path file = checkout.resolve(name);
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, "#!/bin/sh\n" + text);
+        Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private ProcessBuilder culver(String... arguments) {
         List<String> command = new ArrayList<>(List.of(checkout.resolve("culver").toString()));
         command.addAll(List.of(arguments));
         var launcher = new ProcessBuilder(command).redirectErrorStream(true);
-        launcher.environment().put("CULVER_JAVA_HOME", System.getProperty("java.home"));
-        Process process = launcher.start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(1, process.waitFor(), output);
-        return output;
+        launcher.environment().put("CULVER_JAVA_HOME", checkout.resolve("jdk").toString());
+        return launcher;
+    }
+
+    /** The remaining lines of a process, without the dots at their ends. */
+    private static List<String> output(Process process, int status) throws InterruptedException {
+        List<String> lines =
+                process.inputReader().lines().map(it -> it.replaceAll("[ .]+$", "")).toList();
+        assertEquals(status, process.waitFor(), lines::toString);
+        return lines;
     }
 }

@@ -1,12 +1,14 @@
 package io.culver.standalone;
 
-import org.junit.jupiter.api.Tag;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 
 /** The same bounds hold with more accounts. */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class HundredThousandAccountsIT extends ManyAccountsTest {
     @Override
     int accounts() {
-        return 100_000;
+        return ProofSize.of(20_000, 100_000);
     }
 }

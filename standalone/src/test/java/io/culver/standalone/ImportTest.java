@@ -15,6 +15,8 @@ import io.culver.proto.mailbox.v1.ImportRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.mail.ImportReport;
 import io.culver.transfer.mail.MailImport;
@@ -47,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code culver import} with files: order, repetition, and what it reports. */
+@Tag("slow")
 class ImportTest {
     private static final int MESSAGES = 2_700;
 
@@ -188,7 +191,7 @@ class ImportTest {
 
     /** The heap has room for a message of 100 MB, but not for two, nor for one of 240 MB. */
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void needsALargeMessageOnceInMemoryAndSaysIfThatIsTooMuch() throws Exception {
         Path service = data.resolve("service");
         Path file = data.resolve("large.mbox");

@@ -6,11 +6,13 @@ import io.culver.testkit.imap.ImapClient;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is wrong with a source is named, and the account is not opened by mistake. */
+@Tag("slow")
 class KeepUidsFaultsTest extends KeepUidsFixture {
     /** The account stays closed while the fault lasts, and becomes equal after it. */
     private void assertRecoversFrom(String named) {

@@ -1,10 +1,11 @@
 package io.culver.standalone;
 
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 
 /** The same with the store of a cluster. */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class KeepUidsOnCassandraIT extends KeepUidsTest {
     @Override
     Map<String, Object> store() {

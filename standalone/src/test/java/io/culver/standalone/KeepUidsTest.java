@@ -16,12 +16,14 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code culver import --keep-uids} and {@code culver account open}, with sources that work. */
+@Tag("slow")
 class KeepUidsTest extends KeepUidsFixture {
     @Test
     void anAccountBecomesEqualRunAfterRun() {

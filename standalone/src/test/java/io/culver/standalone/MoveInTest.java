@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Imports all mail of a user from other programs, and prints the time that it takes. {@code
  * -Dculver.move-in.messages=20000} sets the number of messages.
  */
+@Tag("slow")
 class MoveInTest {
     private static final int MESSAGES = Integer.getInteger("culver.move-in.messages", 150);
 

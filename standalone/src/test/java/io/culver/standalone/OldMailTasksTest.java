@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code objects move} and {@code objects return} with {@code --background}. */
+@Tag("slow")
 class OldMailTasksTest {
     private static final List<byte[]> FEW =
             List.of(mail(1, 100), mail(2, 20_000), mail(3, 1_500_000));

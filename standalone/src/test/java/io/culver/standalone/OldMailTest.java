@@ -21,6 +21,9 @@ import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;
 import io.culver.testkit.bucket.S3Server;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Old mail in a bucket, as clients and operators see it. */
+@Tag("slow")
 class OldMailTest {
     private static final List<byte[]> FEW =
             List.of(mail(1, 100), mail(2, 20_000), mail(3, 1_500_000));
@@ -245,7 +249,7 @@ class OldMailTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void aBucketThatHangsDelaysNoNewMail() throws Exception {
         List<byte[]> all = IntStream.rangeClosed(1, 40).mapToObj(it -> mail(it, 300_000)).toList();
         try (BucketServer server = serve(Map.of());
@@ -269,7 +273,7 @@ class OldMailTest {
                 for (; readers.stream().noneMatch(Future::isDone); appended++) {
                     client.append("INBOX", mail(0, 100)).orThrow();
                 }
-                assertTrue(appended > 50, appended + " appended");
+                assertTrue(appended > ProofSize.of(1, 50), appended + " appended");
                 for (Future<String> reader : readers) {
                     assertTrue(reader.get().startsWith("NO [UNAVAILABLE]"), reader.get());
                 }

@@ -79,10 +79,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What users, support and administrators of a domain can do to logins and mailboxes. */
+@Tag("slow")
 class OwnAccountTest {
     private static final Optional<String> FIRST = Optional.empty();
     private static final Optional<Integer> ALL = Optional.empty();

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code culver account history}, {@code account restore} and {@code message undelete}. An IMAP
  * client checks their effects.
  */
+@Tag("slow")
 class PastCommandsTest {
     private static final Pattern UID = Pattern.compile("UID (\\d+)");
     private static final Pattern EMAIL_ID = Pattern.compile("EMAILID \\((\\w+)\\)");

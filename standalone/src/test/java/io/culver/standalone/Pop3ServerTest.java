@@ -24,10 +24,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** POP3 in the whole program: its settings, and UIDLs that never change. */
+@Tag("slow")
 class Pop3ServerTest {
     @TempDir private Path folder;
     private Path data;

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code culver import --from}: imports the mail of one account into another, and compares both by
  * IMAP.
  */
+@Tag("slow")
 class RemoteImportTest {
     private static final String PASSWORD = "correct horse";
     private static final LoginName THERE = new LoginName("there");

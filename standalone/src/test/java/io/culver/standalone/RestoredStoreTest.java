@@ -13,12 +13,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Searches are right after an older copy of {@code store/} was restored, but not {@code search/}.
  */
+@Tag("slow")
 class RestoredStoreTest {
     @TempDir private Path data;
     @TempDir private Path backup;

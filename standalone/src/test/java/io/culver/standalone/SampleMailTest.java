@@ -12,10 +12,12 @@ import io.culver.transfer.mail.SampleMail;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sample mail of {@code culver demo}. */
+@Tag("slow")
 class SampleMailTest {
     @TempDir private Path data;
 

@@ -13,10 +13,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator sets scripts for all users, by command and by file. */
+@Tag("slow")
 class ScriptsForAllTest {
     /** As in the manual. */
     private static final String SPAM =

@@ -10,9 +10,11 @@ import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class SessionCommandTest {
     private static final String BYE = "* BYE Session was ended by an administrator";
 

@@ -38,10 +38,12 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code culver filter}, and how its script goes with those of the user. */
+@Tag("slow")
 class SimpleFiltersTest extends FilteredMailRig {
     @Test
     void rulesCompareEachPart() throws IOException {

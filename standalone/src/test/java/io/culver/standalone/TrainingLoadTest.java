@@ -6,9 +6,11 @@ import io.culver.standalone.server.WarmUp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class TrainingLoadTest {
     @Test
     void theServerAcceptsAllCommands(@TempDir Path data) {

@@ -39,10 +39,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Learning and {@code culver account expiry}, as mail programs and operators see them. */
+@Tag("slow")
 class TrashAndJunkTest {
     @TempDir private Path data;
     @TempDir private Path files;

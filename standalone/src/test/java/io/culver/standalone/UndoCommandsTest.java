@@ -25,10 +25,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that find and bring back mail. IMAP clients make the changes, and check them. */
+@Tag("slow")
 class UndoCommandsTest {
     private static final String BY_PHONE =
             " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=Phone\"]";

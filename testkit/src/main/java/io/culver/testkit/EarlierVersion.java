@@ -9,11 +9,14 @@ import java.nio.file.Path;
  * those of this version. They are built from the repository's history.
  */
 public enum EarlierVersion {
-    /** Embedded format 2; Cassandra's schema up to V003. */
+    /** 0.1: embedded format 2; Cassandra's schema up to V003. */
     FIRST("2f6b57b"),
 
-    /** Cassandra's schema up to V012. */
-    SECOND("6afb5745");
+    /** 0.2: Cassandra's schema up to V012. */
+    SECOND("6afb5745"),
+
+    /** 0.3: embedded format 3; Cassandra's schema up to V017; parcels. */
+    THIRD("c3b18df4");
 
     private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
 
@@ -21,6 +24,11 @@ public enum EarlierVersion {
 
     EarlierVersion(String commit) {
         this.commit = commit;
+    }
+
+    /** The last release. */
+    public static EarlierVersion last() {
+        return values()[values().length - 1];
     }
 
     /** The abbreviated id of the version's commit. */

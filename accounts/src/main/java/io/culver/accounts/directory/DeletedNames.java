@@ -46,7 +46,7 @@ final class DeletedNames {
 
     /**
      * Whether a deleted account had one of these names. One read if it had. Otherwise the deletions
-     * within their retention are scanned, as versions up to 6afb5745 recorded no names.
+     * within their retention are scanned, as versions up to 0.2 recorded no names.
      */
     boolean containsAny(List<LoginName> names) {
         if (isRecorded(names)) {

@@ -6,7 +6,7 @@ package io.culver.accounts.store;
  */
 public record PasswordHash(String phc) {
     /**
-     * Stands for no password: a SHA-512 of zeros, which no password has. Nodes of version 2f6b57b
+     * Stands for no password: a SHA-512 of zeros, which no password has. Nodes of version 0.1
      * refuse every password for it, too.
      */
     public static final PasswordHash NONE = new PasswordHash("${SHA512}" + "A".repeat(86) + "==");

@@ -28,7 +28,7 @@ public interface ThrottlePeers {
 
     List<DelayedLogins.Register> all();
 
-    /** The node is of commit 6afb5745 or earlier, and counts for front ends only. */
+    /** The node is of version 0.2 or earlier, and counts for front ends only. */
     final class EarlierNodeException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RestrictedAppPasswordsTest {
-    /** Nodes of commit 6afb5745 read only the first kind, and know only its field read_only. */
+    /** Nodes of version 0.2 read only the first kind, and know only its field read_only. */
     @ParameterizedTest
     @CsvSource({"FULL, 1", "READ_ONLY, 1", "NO_SEND, 5", "SEND_ONLY, 5"})
     void areStoredAsAKindThatEarlierNodesSkip(Access access, int kind) {

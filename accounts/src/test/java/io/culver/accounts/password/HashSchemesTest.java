@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Secret;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class HashSchemesTest {
                         + "cxxiSBtp90ytfD/NkjedrZ6I4eS+48UcRq2LUIob04A=,"
                         + "IJ0zqeK6gy294NS8ym6qPNzz+WTSMfigRawNQQNAtq8="
             })
+    @Tag("slow")
     void acceptsThoseOfDovecot(String hash) {
         assertMatches(hash);
     }

@@ -19,6 +19,9 @@ import io.culver.testkit.cassandra.CassandraProcess;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
 import io.culver.testkit.cassandra.OperatorPrograms;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -35,7 +38,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,9 +46,9 @@ import org.junit.jupiter.api.io.TempDir;
  * another cluster. What clients read there joins the storm's history, as if they had read it while
  * the backup was taken. {@code -Dbackups=N} sets their number.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class BackupStormIT {
-    private static final int BACKUPS = Integer.getInteger("backups", 3);
+    private static final int BACKUPS = Integer.getInteger("backups", ProofSize.of(2, 3));
     private static final int USERS = 6;
     private static final Duration PUSH = Duration.ofHours(1);
     private static final int CHANGES_BETWEEN = 50;

@@ -12,6 +12,9 @@ import io.culver.perf.service.AccountUpload;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import io.culver.transfer.mail.MailExport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +30,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,10 +37,12 @@ import org.junit.jupiter.api.io.TempDir;
  * Postfix delivers while mailbox nodes and Cassandra nodes are killed: each message arrives once,
  * and none is returned.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 class DeliveryIT {
-    private static final int MESSAGES = Integer.getInteger("delivery.messages", 10_000);
-    private static final int ACCOUNTS = Integer.getInteger("delivery.accounts", 1_000);
+    private static final int MESSAGES =
+            Integer.getInteger("delivery.messages", ProofSize.of(500, 10_000));
+    private static final int ACCOUNTS =
+            Integer.getInteger("delivery.accounts", ProofSize.of(50, 1_000));
 
     /** Each tenth message is for this many accounts, others are for one. */
     private static final int RECIPIENTS = 3;

@@ -18,10 +18,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools that inject faults work on this machine and clean up after themselves. */
+@Tag("slow")
 class FaultToolsTest {
     private static final int SHORT = 300; // milliseconds
 

@@ -10,6 +10,9 @@ import io.culver.faults.invariant.Checker;
 import io.culver.faults.invariant.Verdict;
 import io.culver.faults.storm.StormSetting;
 import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,7 +24,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -31,17 +33,19 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A short version of {@code faults/storm}: real processes, a few faults, and the checker at the
  * end. The storm on one process runs while the cluster still starts.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT)
 class StormIT {
     private static final int USERS = 4;
-    private static final Duration PUSH = Duration.ofSeconds(2);
+
+    /** The time within which a session in IDLE must be notified. Small proofs assert none. */
+    private static final Duration PUSH = ProofSize.of(Duration.ofDays(1), Duration.ofSeconds(2));
 
     /** The time limit for each fault, in case one does not end. */
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
-    /** A lower bound that a very busy machine reaches, too. */
-    private static final int ACKNOWLEDGED = 300;
+    /** More commands than this must be acknowledged. The number depends on the time they take. */
+    private static final int ACKNOWLEDGED = ProofSize.of(0, 300);
 
     @TempDir private Path folder;
 
@@ -89,7 +93,8 @@ class StormIT {
         assumeTrue(obstacle.isEmpty(), obstacle);
         List<Fault> faults =
                 new ArrayList<>(
-                        Collections.nCopies(Integer.getInteger("power.cuts", 3), Fault.F43));
+                        Collections.nCopies(
+                                Integer.getInteger("power.cuts", ProofSize.of(1, 3)), Fault.F43));
         faults.add(Fault.F44);
         storm(ClusterSetting.EMBEDDED, faults, Duration.ZERO, Duration.ZERO);
     }

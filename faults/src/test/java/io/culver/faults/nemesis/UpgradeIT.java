@@ -8,6 +8,9 @@ import io.culver.faults.invariant.Checker;
 import io.culver.faults.invariant.Verdict;
 import io.culver.faults.storm.StormSetting;
 import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,18 +23,20 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Storms on a cluster whose processes run different versions. */
-@Tag("proof")
 class UpgradeIT {
     private static final ClusterSetting SIZE = new ClusterSetting(1, 2, 2, 2, true);
     private static final int USERS = 4;
-    private static final int OPERATIONS = 3_000;
-    private static final Duration PUSH = Duration.ofSeconds(2);
+    private static final int OPERATIONS = ProofSize.of(1_000, 3_000);
+
+    /** The time within which a session in IDLE must be notified. Small proofs assert none. */
+    private static final Duration PUSH = ProofSize.of(Duration.ofDays(1), Duration.ofSeconds(2));
+
     private static final Duration LIMIT = Duration.ofMinutes(30);
 
     /** Sessions create mailboxes that exist, and name some that do not. */
@@ -39,8 +44,25 @@ class UpgradeIT {
 
     @TempDir private Path folder;
 
+    @Test
+    @Proof(group = ProofGroup.ALWAYS, minutes = 3)
+    void clientsOfTheLastReleaseAndOfThisVersionSeeTheSame() throws Exception {
+        clientsOfBothVersionsSeeTheSame(EarlierVersion.last());
+    }
+
+    @Test
+    @Proof(group = ProofGroup.ALWAYS, minutes = 3)
+    void aRollingUpgradeFromTheLastReleaseRefusesNothing() throws Exception {
+        aRollingUpgradeRefusesNothing(EarlierVersion.last());
+    }
+
+    static Stream<EarlierVersion> olderVersions() {
+        return Stream.of(EarlierVersion.values()).filter(it -> it != EarlierVersion.last());
+    }
+
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderVersions")
+    @Proof(group = ProofGroup.VERSIONS, minutes = 3)
     void clientsOfBothVersionsSeeTheSame(EarlierVersion version) throws Exception {
         List<String> earlier = List.of("mailbox 1", "search 1", "frontend-imap 1");
         Queue<Event> history = new ConcurrentLinkedQueue<>();
@@ -53,7 +75,8 @@ class UpgradeIT {
 
     /** In the order of docs/upgrading.md: mailbox nodes, search nodes, front ends. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("olderVersions")
+    @Proof(group = ProofGroup.VERSIONS, minutes = 3)
     void aRollingUpgradeRefusesNothing(EarlierVersion version) throws Exception {
         List<String> all =
                 Stream.of("mailbox", "search", "frontend-imap")
@@ -105,7 +128,7 @@ class UpgradeIT {
         System.out.println(text);
         assertEquals(0, verdict.total(), text);
         assertEquals(List.of(), history.stream().filter(UpgradeIT::isFailure).toList(), text);
-        assertTrue(report.acknowledged() > OPERATIONS / 2, text);
+        assertTrue(report.acknowledged() > ProofSize.of(0, OPERATIONS / 2), text);
     }
 
     /** A command that the cluster should have answered with OK. */

@@ -3,6 +3,8 @@ package io.culver.faults.storm;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Proves that the checker finds faults: each {@link Mutant} must be reported as a violation of one
  * of its invariants. {@code -Dmutants=TEXT} runs only those whose names contain the text.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait
 class MutantsTest {
     private static final int OPERATIONS = 300;

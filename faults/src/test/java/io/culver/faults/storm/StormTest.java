@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Path;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A storm on the real server violates nothing, and contains enough commands for that to mean
  * something.
  */
+@Tag("slow")
 class StormTest {
     private static final int OPERATIONS = 1_000;
 

@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
 /**
- * Counts wrong passwords at this front end alone, for mailbox nodes of commit 2f6b57b, which cannot
+ * Counts wrong passwords at this front end alone, for mailbox nodes of version 0.1, which cannot
  * count. The rules are those of the nodes, but with fixed periods. Thread-safe.
  */
 public final class OwnThrottle {

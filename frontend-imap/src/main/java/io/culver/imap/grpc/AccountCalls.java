@@ -28,7 +28,9 @@ record AccountCalls(AccountView view, ByteString id, Channel channel, Calls call
         return Calls.within(CallLimits.CALL, MailboxesGrpc.newBlockingStub(channel));
     }
 
-    /** Makes a call that nodes of 2f6b57b lack. Fails with UNAVAILABLE until they are upgraded. */
+    /**
+     * Makes a call that nodes of version 0.1 lack. Fails with UNAVAILABLE until they are upgraded.
+     */
     static <T> T atUpgradedNode(Supplier<T> call) {
         return atUpgradedNode(
                 call,
@@ -37,7 +39,7 @@ record AccountCalls(AccountView view, ByteString id, Channel channel, Calls call
                 });
     }
 
-    /** Makes a call that nodes of 2f6b57b lack; at such a node, returns {@code otherwise}. */
+    /** Makes a call that nodes of version 0.1 lack; at such a node, returns {@code otherwise}. */
     static <T> T atUpgradedNode(Supplier<T> call, Supplier<T> otherwise) {
         try {
             return call.get();

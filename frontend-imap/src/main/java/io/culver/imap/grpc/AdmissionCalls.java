@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Throttles logins by the service {@code Admission}, for nodes of commit 6afb5745. If a node does
- * not answer, or is of commit 2f6b57b, which lacks the service, this front end counts by itself.
+ * Throttles logins by the service {@code Admission}, for nodes of version 0.2. If a node does not
+ * answer, or is of version 0.1, which lacks the service, this front end counts by itself.
  */
 final class AdmissionCalls {
     private final Nodes nodes;

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 
 /**
  * One login and its current grant, which is sent with each of its calls; changes also describe the
- * client. Nodes of 2f6b57b give no grants, and need none.
+ * client. Nodes of version 0.1 give no grants, and need none.
  */
 final class GrantedLogin implements ClientInterceptor {
     private final Identity identity;

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 
 /**
  * Logs users in by one call, {@code LogIn}, which is repeated if the login must wait. Nodes up to
- * commit 6afb5745 lack it: with them, {@code Authenticate} follows the delay that {@link
+ * version 0.2 lack it: with them, {@code Authenticate} follows the delay that {@link
  * AdmissionCalls} returns.
  */
 final class GrpcLogins {

@@ -27,6 +27,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Honest users log in while others guess passwords at three front ends, in simulated time. */
@@ -153,6 +154,7 @@ class GuessingTest {
     }
 
     @Test
+    @Tag("slow")
     void admitsAUserWhosePasswordHundredAddressesGuess() {
         assertEquals(Duration.ZERO, logIn("198.51.100.1", "anna"));
         run(Duration.ofMinutes(1));

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broken stream of changes delays notifications, but loses none. RFC 9051 §5.2; rule G16 */
+@Tag("slow")
 class BrokenWatchTest {
 
     private static final CulverHost HOST = new CulverHost(Optional.empty());

@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * When a client disconnects, its search and the call to the search service are cancelled at once,
  * not only when the next progress notice is due. Rule J22.
  */
+@Tag("slow")
 class DisconnectedClientTest {
     private static final int SECONDS = 60;
 

@@ -29,9 +29,9 @@ class LoginCallsTest {
 
     enum Node {
         CURRENT,
-        /** As commit 6afb5745. */
+        /** As version 0.2. */
         WITHOUT_LOG_IN,
-        /** As commit 2f6b57b. */
+        /** As version 0.1. */
         WITHOUT_ADMISSION
     }
 

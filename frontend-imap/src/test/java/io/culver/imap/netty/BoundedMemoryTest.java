@@ -21,6 +21,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * 9051 §6
  */
 @Isolated("measures memory")
+@Tag("slow")
 class BoundedMemoryTest {
 
     private static final CulverHost HOST = new CulverHost(Optional.empty());

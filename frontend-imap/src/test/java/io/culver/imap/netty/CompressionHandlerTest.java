@@ -26,6 +26,7 @@ import java.util.zip.Inflater;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -188,6 +189,7 @@ class CompressionHandlerTest {
     }
 
     @Test
+    @Tag("slow")
     void letsOtherConnectionsRunInBetween() {
         byte[] bomb = deflated("a NOOP\r\n".repeat(1_000_000), Deflater.SYNC_FLUSH);
         int inOneTurn = FrontendLimits.INFLATE_TURN / "a NOOP\r\n".length();

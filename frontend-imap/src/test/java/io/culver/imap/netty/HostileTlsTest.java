@@ -15,6 +15,7 @@ import java.util.List;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Invalid and outdated TLS handshakes, and STARTTLS at the wrong time. RFC 9325, RFC 9051 §6.2.1
  */
+@Tag("slow")
 class HostileTlsTest {
 
     private static final int TLS_1_0 = 0x0301;

@@ -20,10 +20,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Slow clients, each against a server with one short timeout. */
+@Tag("slow")
 class SlowClientTest {
 
     private static final Duration LONG = Duration.ofMinutes(10);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions of POP3. RFC 1939 */
@@ -362,6 +363,7 @@ class Pop3Test {
     }
 
     @Test
+    @Tag("slow")
     void showsTheNewestMessagesOfAHugeMailbox() throws IOException {
         fill(1);
         imap("SELECT INBOX");

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -189,6 +190,7 @@ class RightsMatrixTest {
     /** The right is taken away after the mailbox was selected. */
     @ParameterizedTest
     @MethodSource("verbs")
+    @Tag("slow")
     void othersNeedExactlyTheseRights(Verb verb) {
         for (Right right : Right.values()) {
             String tested = newMailbox();

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Several sessions change one mailbox at the same time and pipeline commands. At every moment, the
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.RepetitionInfo;
  *
  * <p>Rules E2, E10, F6, G1, G2, G3, G4, G5, G6, K12.
  */
+@Tag("slow")
 class SessionViewTest {
 
     private static final CulverHost HOST = new CulverHost(Optional.empty());

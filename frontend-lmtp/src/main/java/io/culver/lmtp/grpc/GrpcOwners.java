@@ -49,7 +49,7 @@ public final class GrpcOwners implements Owners {
                 CallLimits.CALL, DirectoryGrpc.newBlockingStub(nodes.ofKey(address.value())));
     }
 
-    /** With a node up to commit 6afb5745, only the delivery finds that an account is full. */
+    /** With a node up to version 0.2, only the delivery finds that an account is full. */
     @Override
     public boolean hasRoom(AccountId account, long octets) {
         var request =

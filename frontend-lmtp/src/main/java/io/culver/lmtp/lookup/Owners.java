@@ -27,7 +27,7 @@ public interface Owners {
     /**
      * An account.
      *
-     * @param user its main login name; empty from nodes up to commit 6afb5745
+     * @param user its main login name; empty from nodes up to version 0.2
      */
     record Owner(AccountId account, String user) {}
 

@@ -50,7 +50,7 @@ public record AppPassword(String id, Instant created, Terms terms, Optional<Use>
             return this == FULL || this == SEND_ONLY;
         }
 
-        /** Whether nodes of commit 6afb5745 know it; they would take the others for full access. */
+        /** Whether nodes of version 0.2 know it; they would take the others for full access. */
         public boolean isKnownToEarlierNodes() {
             return this == FULL || this == READ_ONLY;
         }

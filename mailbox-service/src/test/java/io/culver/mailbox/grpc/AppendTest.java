@@ -39,6 +39,7 @@ import java.util.Random;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -203,6 +204,7 @@ class AppendTest {
 
     /** Rule H17. */
     @Test
+    @Tag("slow")
     void buffersOnlyAFewChunksOfALargeMessage() throws Exception {
         int pieces = 45 * 8;
         MessageDigest sent = MessageDigest.getInstance("SHA-256");

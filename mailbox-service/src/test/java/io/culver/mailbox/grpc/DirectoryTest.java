@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.proto.IdCodec;
@@ -45,17 +46,19 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins and the administration of accounts. */
+@Tag("slow")
 class DirectoryTest {
     @TempDir private Path folder;
     private RunningService running;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder);
+        running = RunningService.withRealHashes(folder, MemoryStore.open());
     }
 
     @AfterEach
@@ -185,7 +188,7 @@ class DirectoryTest {
                         .setPassword(ByteString.copyFromUtf8("secret"))
                         .build();
         var grant = running.directory().authenticate(login).getGrant();
-        try (var node = new RunningService(other, running.store)) {
+        try (var node = RunningService.withRealHashes(other, running.store)) {
             var hashes = node.meters.timer("culver_password_hash_seconds");
             long before = hashes.count();
 

@@ -81,7 +81,7 @@ class PeerNodesTest {
     private MailboxService service(Peers peers, MeterRegistry meters) {
         return new MailboxService(
                 new MailboxServiceConfig(
-                        AccountsConfig.of(1),
+                        AccountsConfig.of(1).withCheapHashes(),
                         DataSize.ofMebibytes(64),
                         MailboxServiceConfig.RETENTION,
                         0,

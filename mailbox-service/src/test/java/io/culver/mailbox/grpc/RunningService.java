@@ -91,13 +91,23 @@ final class RunningService implements AutoCloseable {
 
     /** Starts the service for an account that the store has; adds one if the id is empty. */
     RunningService(Path folder, Store store, ByteString existing) throws IOException {
+        this(folder, store, existing, AccountsConfig.of(1).withCheapHashes());
+    }
+
+    /** Starts the service with hashes that take as long as in production. */
+    static RunningService withRealHashes(Path folder, Store store) throws IOException {
+        return new RunningService(folder, store, ByteString.EMPTY, AccountsConfig.of(1));
+    }
+
+    private RunningService(Path folder, Store store, ByteString existing, AccountsConfig accounts)
+            throws IOException {
         this.store = store;
         this.search = new SubjectSearch(store);
         var random = new SecureRandom();
         service =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                AccountsConfig.of(1),
+                                accounts,
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

@@ -77,7 +77,7 @@ class SweepingCallsTest {
         owner =
                 new MailboxService(
                         new MailboxServiceConfig(
-                                AccountsConfig.of(1),
+                                AccountsConfig.of(1).withCheapHashes(),
                                 DataSize.ofMebibytes(64),
                                 MailboxServiceConfig.RETENTION,
                                 0,

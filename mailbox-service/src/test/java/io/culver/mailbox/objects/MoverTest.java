@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What moves when, with messages of real sizes. */
@@ -87,6 +88,7 @@ class MoverTest extends MovingNode {
     }
 
     @Test
+    @Tag("slow")
     void noObjectIsMuchLargerThanSixteenMebibytes() {
         var _ = List.of(add(3, 7 << 20), add(1, 33 << 20), add(1, 100));
         pass(30);

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.culver.mailbox.objects.ObjectSimulation.Mutant;
 import io.culver.testkit.bucket.ObjectFault;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,16 +58,9 @@ class ObjectSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void noSeedLosesOrLeaksAnything() throws InterruptedException {
-        Map<String, Long> events = new TreeMap<>();
-        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-            try {
-                simulate(seed, Mutant.NONE, events);
-            } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        }
-        System.out.println(SEEDS + " seeds: " + events);
+        Map<String, Long> events = simulateSeeds(FIRST, SEEDS);
         if (SEEDS >= 40) {
             Stream.concat(
                             Stream.of(ObjectFault.values()).map(Enum::name),
@@ -81,7 +76,27 @@ class ObjectSimulationTest {
         }
     }
 
-    @Tag("proof")
+    @Test
+    void noneOfEightFurtherSeedsLosesOrLeaksAnything() throws InterruptedException {
+        var _ = simulateSeeds(41, 8);
+    }
+
+    /** Returns how often each kind of event happened. */
+    private static Map<String, Long> simulateSeeds(long first, int seeds)
+            throws InterruptedException {
+        Map<String, Long> events = new TreeMap<>();
+        for (long seed = first; seed < first + seeds; seed++) {
+            try {
+                simulate(seed, Mutant.NONE, events);
+            } catch (AssertionError e) {
+                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+            }
+        }
+        System.out.println(seeds + " seeds: " + events);
+        return events;
+    }
+
+    @Proof(group = ProofGroup.STORMS, minutes = 3)
     @ParameterizedTest
     @CsvSource({
         "VERIFIED_AT_ONCE, mail is lost",

@@ -17,12 +17,14 @@ import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * References of an attacker neither overflow the stack nor take more than ten seconds. Case 89; RFC
  * 5256 §3
  */
+@Tag("slow")
 class HostileThreadsTest {
     private static final int MANY = 100_000;
     private static final Duration BOUND = Duration.ofSeconds(10);

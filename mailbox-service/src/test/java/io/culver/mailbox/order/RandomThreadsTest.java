@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Compares threads of random small mailboxes with a literal implementation of the RFC. RFC 5256 §3;
  * rule J14
  */
+@Tag("slow")
 class RandomThreadsTest {
     private static final List<String> SUBJECTS = List.of("", "a", "Re: a", "b", "Fwd: b", "Re: c");
     private static final int MAILBOXES = 200;

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Flips single bits in the log and the checkpoints of an account: reads then return the correct
  * answer or report damage, never anything else.
  */
+@Tag("slow")
 class FlippedBitsTest {
     private static final int FLIPS = 150;
     private static final int REQUESTS = 250;

@@ -23,12 +23,14 @@ import java.util.function.BiConsumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import javax.management.JMException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the estimated size of accounts with the heap that dropping them frees. */
 @Isolated("measures the heap")
+@Tag("slow")
 class HeapEstimateTest {
     /** A higher estimate wastes most of the share. */
     private static final int HIGHEST_FACTOR = 4;

@@ -11,16 +11,17 @@ import io.culver.mailbox.undo.Program;
 import io.culver.mailbox.undo.UndoChanges;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An account with a million messages, and the bounds that only so many reach. */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class LargePastIT {
     private static final int MESSAGES = 1_000_000;
     private static final AccountId ACCOUNT = PastRig.ACCOUNT;

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The state of an account can be restored within the retention; older data are deleted. */
@@ -105,6 +106,7 @@ class PastTest {
     }
 
     @Test
+    @Tag("slow")
     void boundsTheRetainedPast() {
         changeRandomly(new Random(3), 16);
         long later = snapshots.getFirst().live.size();
@@ -131,6 +133,7 @@ class PastTest {
 
     /** A lagging search index requests what was added after the newest entry that it contains. */
     @Test
+    @Tag("slow")
     void findsTrimmedEntriesWithinTheRetention() {
         rig.create(rig.owner(), "first");
         EntryId known = rig.lastEntry();
@@ -155,6 +158,7 @@ class PastTest {
     }
 
     @Test
+    @Tag("slow")
     void smallArchivesAreMergedAndStayReadable() {
         AccountOwner owner = rig.owner();
         rig.create(owner, "a");

@@ -63,8 +63,25 @@ class SlowStoreMemoryTest {
         AccountOwners node = rig.node(HEAP);
         long before = loads();
         log.shut();
-        List<Thread> callers =
-                callEach(it -> node.owner(it).execute(rig.newOp(), new Request.RenewUidValidity()));
+        // One after the other: an owner that is evicted before it executes would not be counted.
+        snapshots.reads.drainPermits();
+        List<Thread> callers = new ArrayList<>();
+        for (AccountId account : accounts) {
+            var request = new Request.RenewUidValidity();
+            Thread caller =
+                    Thread.startVirtualThread(
+                            () -> node.owner(account).execute(rig.newOp(), request));
+            while (!waits(caller)) {
+                assertTrue(caller.isAlive());
+                Thread.onSpinWait();
+            }
+            callers.add(caller);
+        }
+        snapshots.reads.release();
+        Eventually.eventually(() ->
+                loads() - before >= MemoryLimits.BUSY_BEYOND_SHARE
+                        && !snapshots.reads.hasQueuedThreads()
+                        && callers.stream().allMatch(SlowStoreMemoryTest::waits));
         long loaded = loads() - before;
         log.open();
         join(callers);

@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,6 +48,7 @@ class SnapshotsTest {
     private int lowerFloors;
 
     @Test
+    @Tag("slow")
     void areSoundAfterTheCut() {
         restoreMany(BackupLimits.OBJECT_DELAY);
         assertEquals(List.of(), damage);
@@ -57,6 +59,7 @@ class SnapshotsTest {
     }
 
     @Test
+    @Tag("slow")
     void lackObjectsThatAreDeletedWithoutDelay() {
         restoreMany(Duration.ZERO);
         assertNotEquals(List.of(), damage);

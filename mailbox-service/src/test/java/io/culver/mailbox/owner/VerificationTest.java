@@ -30,11 +30,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A verification reports damage, and nothing for a correct account. */
+@Tag("slow")
 class VerificationTest {
     private static final class ChangedLog extends ForwardingLog {
         private UnaryOperator<LogEntry> change = UnaryOperator.identity();

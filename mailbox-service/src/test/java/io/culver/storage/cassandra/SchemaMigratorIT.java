@@ -82,7 +82,7 @@ class SchemaMigratorIT {
         }
     }
 
-    /** Commit 2f6b57b has three files, and refuses a keyspace with a fourth version. */
+    /** Commit version 0.1 has three files, and refuses a keyspace with a fourth version. */
     @Test
     void additionsDoNotKeepEarlierProcessesFromStarting() {
         SharedCassandra.open(own).close();

@@ -49,6 +49,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +119,7 @@ class EmbeddedDurabilityTest {
 
     /** Rules F3, F12. */
     @Test
+    @Tag("slow")
     void keepsWhatWasAcknowledgedWhenItsProcessIsKilled() throws Exception {
         long acknowledged = appendInAnotherProcess(300);
         try (var store = open()) {
@@ -133,6 +135,7 @@ class EmbeddedDurabilityTest {
     }
 
     @Test
+    @Tag("slow")
     void aTruncatedWriteAheadLogLosesOnlyItsEnd() throws Exception {
         long acknowledged = appendInAnotherProcess(50);
         tearLastOctets(10);
@@ -265,6 +268,7 @@ class EmbeddedDurabilityTest {
     }
 
     @Test
+    @Tag("slow")
     void aNewStoreAndItsBackupSurviveAPowerCut() throws IOException {
         Optional<PowerCutDisk> mounted = PowerCutDisk.mountAt(directory.resolve("disk"));
         assumeTrue(mounted.isPresent(), "this user may not mount a file system");

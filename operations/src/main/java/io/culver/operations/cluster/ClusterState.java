@@ -1,5 +1,6 @@
 package io.culver.operations.cluster;
 
+import io.culver.model.Version;
 import io.culver.operations.task.OpenTasks;
 import io.culver.storage.StoreLayout;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param frontEnds those of IMAP; each connects to all nodes at its first login
  * @param bucket absent if none is configured
  * @param tasks absent if the store does not respond
+ * @param version that of the node which has made this report; absent before 0.4
  */
 public record ClusterState(
         boolean oneProcess,
@@ -20,7 +22,8 @@ public record ClusterState(
         List<FrontEnd> frontEnds,
         StoreState store,
         Optional<BucketState> bucket,
-        Optional<OpenTasks> tasks) {
+        Optional<OpenTasks> tasks,
+        Optional<Version> version) {
     public enum Readiness {
         READY,
         JOINING,

@@ -5,6 +5,7 @@ import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.MailException;
+import io.culver.model.Version;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Operation;
@@ -65,7 +66,8 @@ public record ShowCluster() implements Operation<ClusterState> {
                 store(on.get(Store.class).layout().get(), tasks.isPresent()),
                 on.find(ObjectCommands.class)
                         .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())),
-                tasks);
+                tasks,
+                on.find(Version.class));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Services on) {
@@ -154,5 +156,6 @@ public record ShowCluster() implements Operation<ClusterState> {
         state.tasks()
                 .ifPresent(it ->
                         out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
+        state.version().ifPresent(it -> out.line("version of this node: %s", it));
     }
 }

@@ -16,6 +16,8 @@ import io.culver.operations.account.AddAccounts.Added;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -80,6 +82,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    @Tag("slow")
     void namesThreeWrongLinesInFiftyThousand() throws IOException {
         Added preview = add(lines(50_000), true);
 
@@ -89,7 +92,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void addsAllButThreeWrongLinesInFiftyThousand() throws IOException {
         StoredFile file = lines(50_000);
 
@@ -226,6 +229,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    @Tag("slow")
     void takesFilesOfAnySizeFromTheOperator() throws IOException {
         String comment = "#" + "x".repeat(140) + "\n";
         String half = comment.repeat(AccountFileLimits.LINES / 2);
@@ -251,6 +255,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
+    @Tag("slow")
     void refusesARowWithoutEndBeforeItFillsTheMemory() throws IOException {
         StoredFile file = upload(client, "account,hash\nada,*\nbob," + "x".repeat(33 << 20));
 
@@ -266,7 +271,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void continuesBeyondTheNamesAndDomainsThatItRemembers() throws IOException {
         int count = AccountFileLimits.REMEMBERED / 50 + 200;
         int domains = AccountFileLimits.REMEMBERED + 2;

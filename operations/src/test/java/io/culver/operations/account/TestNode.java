@@ -64,7 +64,7 @@ final class TestNode implements AutoCloseable {
     TestNode(Path data) throws IOException {
         var config =
                 new MailboxServiceConfig(
-                        AccountsConfig.of(1),
+                        AccountsConfig.of(1).withCheapHashes(),
                         DataSize.ofMebibytes(16),
                         MailboxServiceConfig.RETENTION,
                         0,

@@ -82,7 +82,7 @@ final class EventNode implements AutoCloseable {
     EventNode(Store store, Clock clock, OutsideAddresses outside) {
         var config =
                 new MailboxServiceConfig(
-                        AccountsConfig.of(1),
+                        AccountsConfig.of(1).withCheapHashes(),
                         DataSize.ofMebibytes(64),
                         MailboxServiceConfig.RETENTION,
                         0,

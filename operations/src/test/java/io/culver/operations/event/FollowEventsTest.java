@@ -17,6 +17,8 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -26,7 +28,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Receivers without an address. */
@@ -180,7 +181,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void aStreamFindsTheChangesOfOtherNodesAndGivesSignsOfLife() throws Exception {
         try (var other = new EventNode(store, clock);
                 var follower = new Follower(other, "panel", "")) {
@@ -191,7 +192,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void aStreamWaitsForConfirmations() throws Exception {
         for (int i = 0; i <= EventLimits.UNCONFIRMED_ACCOUNTS; i++) {
             node.deliver(node.add("user" + i), "one");

@@ -12,6 +12,9 @@ import io.culver.operations.api.PrivateText;
 import io.culver.storage.embedded.EmbeddedConfig;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.net.WebhookServer;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +33,6 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -92,9 +94,9 @@ class NoEventLostTest {
     }
 
     @Test
-    @Tag("proof")
-    void noneOfHundredThousandEventsIsLost() throws Exception {
-        run(100, 5);
+    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    void noneOfManyEventsIsLost() throws Exception {
+        run(ProofSize.of(30, 100), ProofSize.of(2, 5));
     }
 
     private void run(int accountCount, int roundsInAPhase) throws Exception {

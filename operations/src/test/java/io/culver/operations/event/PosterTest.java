@@ -32,6 +32,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -183,6 +184,7 @@ class PosterTest {
     }
 
     @Test
+    @Tag("slow")
     void checksTheCertificateAndItsName(@TempDir Path folder) throws Exception {
         SSLContext own = selfSigned(folder.resolve("keys.p12"));
         var https =

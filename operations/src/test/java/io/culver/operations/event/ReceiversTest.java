@@ -35,6 +35,8 @@ import io.culver.operations.api.OutsideAddresses;
 import io.culver.testkit.CountedCalls;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.net.WebhookServer;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +48,6 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -300,7 +301,7 @@ class ReceiversTest {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void accountsThatFindNoRoomInMemoryAreListedLater() throws Exception {
         int count = ReceiverLimits.WAITING_ACCOUNTS + 100;
         var _ = node.addCalled("panel", "", server);

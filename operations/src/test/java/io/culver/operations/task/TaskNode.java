@@ -81,7 +81,7 @@ final class TaskNode {
         channel = InProcessChannelBuilder.forName(name).build();
         var config =
                 new MailboxServiceConfig(
-                        AccountsConfig.of(1),
+                        AccountsConfig.of(1).withCheapHashes(),
                         DataSize.ofMebibytes(64),
                         MailboxServiceConfig.RETENTION,
                         0,

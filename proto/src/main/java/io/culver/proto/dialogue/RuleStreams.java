@@ -32,7 +32,7 @@ public final class RuleStreams implements AutoCloseable {
 
     private final Set<String> open = ConcurrentHashMap.newKeySet();
 
-    /** Nodes of 6afb5745 and earlier. They are asked again when the ready nodes change. */
+    /** Nodes of version 0.2 and earlier. They are asked again when the ready nodes change. */
     private final Set<String> earlier = ConcurrentHashMap.newKeySet();
 
     private RuleStreams(Nodes nodes, DialogueRules rules) {

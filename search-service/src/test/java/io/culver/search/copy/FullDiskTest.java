@@ -21,6 +21,7 @@ import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Fault F25: the disk of the indexes is full. A search is refused or right, and works again once
  * there is room. Needs a small file system, which only root may mount.
  */
+@Tag("slow")
 class FullDiskTest {
     private static final AccountId ANNE = new AccountId(new UUID(0, 1));
     private static final SearchCriteria GREEN = new SearchCriteria.Body("green");

@@ -34,6 +34,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -93,6 +94,7 @@ class ExactSearchTest {
 
     /** The text of realistic messages is what the extractor returns. */
     @Test
+    @Tag("slow")
     void agreesWithAScanOfGeneratedMail() throws IOException {
         for (long seed : seeds()) {
             var random = new SplittableRandom(seed);

@@ -25,10 +25,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Documents that attack their reader. Each may only lose its own text. */
+@Tag("slow")
 class HostileDocumentsTest {
     private static final long TOO_MANY = SearchLimits.EMBEDDED_OCTETS.octets() + 1;
     private static final int DEEP = 10_000;

@@ -25,12 +25,14 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Workers that crash, hang or send malformed responses. */
+@Tag("slow")
 class WorkerPoolTest {
     private static final Duration SHORT = Duration.ofMillis(300);
     private static final Duration LONG = ReadByWorkers.LONG;

@@ -20,6 +20,7 @@ import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.store.FSDirectory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,6 +55,7 @@ class SharedMergesTest {
 
     /** As on a node with more active accounts than open indexes. */
     @Test
+    @Tag("slow")
     void mergesAnIndexThatIsClosedAfterEachMessage() throws IOException {
         var other = new BlockedMerge();
         merges.scheduler().merge(other, MergeTrigger.EXPLICIT);

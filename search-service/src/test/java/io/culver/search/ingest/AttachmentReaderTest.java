@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which parts of a message are read as documents, and how much of them. */
@@ -105,6 +106,7 @@ class AttachmentReaderTest {
     }
 
     @Test
+    @Tag("slow")
     void skipsLargeDocuments() {
         int max = (int) SearchLimits.ATTACHMENT_OCTETS.octets();
         String head = "Content-Type: application/pdf\r\n\r\n";

@@ -57,7 +57,8 @@ final class Administration {
                                 List.of(
                                         settings.http().outsideAddresses(),
                                         new RelaySetting(!settings.lmtp().relay().isEmpty()),
-                                        settings.throttle().limits())));
+                                        settings.throttle().limits(),
+                                        ThisVersion.read())));
         services = new ArrayList<>(service.administrationServices(token, search));
         services.add(operations.forOperator(token));
     }

@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.file.PrivateFiles;
 import io.culver.imap.ImapFrontend;
 import io.culver.lmtp.LmtpFrontend;
+import io.culver.model.Version;
 import io.culver.operations.api.Services;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
@@ -88,8 +89,11 @@ public final class CulverServer implements AutoCloseable {
         }
         management.decide(Management.SERVING, () -> true);
         missingNodes.ifPresent(MissingNodes::check);
+        Version version = ThisVersion.read();
         Gauge.builder("culver_version", () -> 1)
-                .tags("version", version(), "role", settings.server().role())
+                .tag("version", version.number())
+                .tag("commit", version.commit())
+                .tag("role", settings.server().role())
                 .register(process.meters());
         new DiskSpaceMetrics(process.data().toFile()).bindTo(process.meters());
     }
@@ -104,16 +108,14 @@ public final class CulverServer implements AutoCloseable {
         }
     }
 
-    private static String version() {
-        String version = CulverServer.class.getPackage().getImplementationVersion();
-        return version == null ? "unknown" : version;
-    }
-
     /** Logs what this process is, and where it listens. */
     public void logStart() {
         Role role = process.role();
+        Version version = ThisVersion.read();
         var line =
-                log.atInfo().addKeyValue("version", version()).addKeyValue("role", role.toString());
+                log.atInfo()
+                        .addKeyValue("version", version.number())
+                        .addKeyValue("role", role.toString());
         if (role == Role.ALL || role == Role.MAILBOX) {
             line = line.addKeyValue("store", settings.server().store());
         }
@@ -121,7 +123,7 @@ public final class CulverServer implements AutoCloseable {
         for (var service : process.listening().entrySet()) {
             line = line.addKeyValue(service.getKey(), service.getValue());
         }
-        line.log("Culver has started");
+        line.addKeyValue("commit", version.commit()).log("Culver has started");
     }
 
     /** Starts the warm-up of a process with all roles; others have had theirs. Returns at once. */

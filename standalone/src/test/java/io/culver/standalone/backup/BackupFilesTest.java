@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A backup that is not whole never looks whole. The nodes are directories with files of the names
  * that Cassandra uses, and are copied by the real commands.
  */
+@Tag("slow")
 class BackupFilesTest {
     private static final List<String> TABLES =
             List.of(

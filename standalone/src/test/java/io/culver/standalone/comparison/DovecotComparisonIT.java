@@ -8,6 +8,8 @@ import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.mailfile.FoundFolder;
 import io.culver.transfer.mailfile.FoundMessage;
 import io.culver.transfer.mailfile.MailSource;
@@ -30,7 +32,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -42,7 +43,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>{@code -Dculver.comparison.mail=DIRECTORY} also compares all mail files in a directory.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT)
 class DovecotComparisonIT {
     private static final String DIRECTORY = "culver.comparison.mail";

@@ -1,10 +1,11 @@
 package io.culver.standalone.console;
 
 import io.culver.standalone.StoreKeys;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class ConsoleOnCassandraIT extends ConsoleIT {
     @Override
     Map<String, Object> store() {

@@ -1,10 +1,11 @@
 package io.culver.standalone.http;
 
 import io.culver.standalone.StoreKeys;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class AccessMatrixOnCassandraIT extends AccessMatrixTest {
     @Override
     Map<String, Object> store() {

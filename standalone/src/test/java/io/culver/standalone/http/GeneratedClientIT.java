@@ -2,16 +2,17 @@ package io.culver.standalone.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client from OpenAPI Generator. The script fetches the generator and Python's packages. */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class GeneratedClientIT {
     @Test
     void addsAnAccountSetsItsQuotaAndRestoresAMailbox(@TempDir Path folder)

@@ -9,6 +9,8 @@ import io.culver.operations.api.TextForms;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.standalone.server.LoggedLines;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -21,13 +23,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each argument of each route in turn has a value that no program would send on purpose. */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class OddArgumentsTest {
     private static final List<Object> TEXTS =
             List.of("", "a\0\r\n\ud800", "9".repeat(18), "\u4e00".repeat(1500));

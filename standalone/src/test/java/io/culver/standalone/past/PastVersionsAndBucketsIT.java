@@ -12,6 +12,8 @@ import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * An earlier version serves a store while it has its rows, refuses it without them, and serves it
  * again after a return.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.VERSIONS, minutes = 3)
 class PastVersionsAndBucketsIT {
     private static final List<byte[]> MAIL =
             IntStream.of(10, 20_000, 300_000)

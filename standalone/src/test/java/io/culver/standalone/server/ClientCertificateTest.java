@@ -39,10 +39,12 @@ import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Logins by EXTERNAL. RFC 4422 §A */
+@Tag("slow")
 class ClientCertificateTest {
     private static final String ADA = "ada@example.org";
     private static final String REFUSED = "NO [AUTHENTICATIONFAILED] Authentication failed";

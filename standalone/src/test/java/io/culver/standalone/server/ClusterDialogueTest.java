@@ -23,10 +23,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two mailbox nodes and two front ends, each with its certificate. */
+@Tag("slow")
 class ClusterDialogueTest {
     private static final Optional<Network> HERE = Optional.of(Network.parse("127.0.0.1"));
 

@@ -21,10 +21,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The role {@code frontend-http} before a mailbox node, each with its certificate. */
+@Tag("slow")
 class ClusterHttpTest {
     @TempDir private Path folder;
     private final int port = ReservedPort.next();

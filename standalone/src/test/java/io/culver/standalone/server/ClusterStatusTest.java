@@ -23,10 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What one of two mailbox nodes reports, with a front end and a search node that never starts. */
+@Tag("slow")
 class ClusterStatusTest {
     @TempDir private Path folder;
     private final int first = ReservedPort.next();

@@ -19,10 +19,12 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mail for users of an LDAP directory who have never logged in. */
+@Tag("slow")
 class FirstMailTest {
     private static final String BASE = "dc=example,dc=org";
 

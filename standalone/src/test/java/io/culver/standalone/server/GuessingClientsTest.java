@@ -19,11 +19,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** The fail2ban filter finds failed logins in the log, and nothing that a client has forged. */
+@Tag("slow")
 class GuessingClientsTest {
     private static final String PASSWORD = "correct horse";
 

@@ -28,6 +28,7 @@ import no.nav.security.mock.oauth2.http.Ssl;
 import no.nav.security.mock.oauth2.http.SslKeystore;
 import no.nav.security.mock.oauth2.token.OAuth2TokenProvider;
 import okhttp3.HttpUrl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Users of an OpenID provider and of an LDAP directory that have a certificate of no public
  * authority.
  */
+@Tag("slow")
 class IdentitiesTest {
     private static final String ISSUER = "company";
     private static final String BASE = "dc=example,dc=org";

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An LMTP server with a certificate, behind a load balancer. */
+@Tag("slow")
 class LmtpConnectionsTest {
     private static final String ACCOUNT = "ada@example.org";
     private static final String PASSWORD = "correct horse";

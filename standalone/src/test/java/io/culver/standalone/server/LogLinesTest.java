@@ -30,6 +30,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A command that fails because of a bug causes a log line in each service. Every line has the
  * account, the session, and the operation ID that the client received.
  */
+@Tag("slow")
 class LogLinesTest {
     private static final Pattern REFERENCE = Pattern.compile("reference (([0-9a-f]+)-\\d+)");
 

@@ -32,12 +32,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Health and metrics as {@code docs/monitoring.md} describes them. */
+@Tag("slow")
 class ManagementTest {
     private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
     private static final Pattern METRIC =

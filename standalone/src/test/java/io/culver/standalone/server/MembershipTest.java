@@ -53,9 +53,11 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Mailbox nodes with one store, which reach each other over the network. */
+@Tag("slow")
 class MembershipTest {
     private static final List<AccountId> ACCOUNTS =
             LongStream.range(1, 91).mapToObj(i -> new AccountId(new UUID(i, i))).toList();

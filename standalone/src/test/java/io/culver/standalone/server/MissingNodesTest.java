@@ -11,10 +11,12 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A front end starts without mailbox nodes, and tells operators that it waits for one. */
+@Tag("slow")
 class MissingNodesTest {
     private final LoggedLines lines = new LoggedLines("TEXT");
 

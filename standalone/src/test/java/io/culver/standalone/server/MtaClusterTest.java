@@ -10,6 +10,8 @@ import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Server;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An MTA's questions to a process with the role {@code lmtp}. */
 @Timeout(300)
+@Tag("slow")
 class MtaClusterTest {
     private static final String TEMPORARY = "FAIL\t1\ttemp\tcode=temp_fail\treason=Try again later";
 
@@ -88,7 +91,7 @@ class MtaClusterTest {
 
     /** Each call waits for a node, and is repeated. */
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void defersWhileNoNodeRuns() throws IOException {
         assertDefers(start(ProcessRole.LMTP, Map.of()));
     }

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logins at an MTA, by Dovecot's authentication protocol. A delay outlasts each test. */
 @Timeout(120)
+@Tag("slow")
 class MtaLoginsTest {
     private static final String ADA = "ada@example.org";
     private static final String PASSWORD = "correct horse";

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Postfix' lookups, by the socketmap and policy protocols. */
 @Timeout(120)
+@Tag("slow")
 class MtaLookupsTest {
     private static final String NOT_FOUND = "NOTFOUND ";
     private static final String FULL = "action=552 5.2.2 The mailbox is full";

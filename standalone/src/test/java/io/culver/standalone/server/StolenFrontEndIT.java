@@ -32,6 +32,8 @@ import io.culver.standalone.server.netty.ServiceTls;
 import io.culver.standalone.whole.CulverProcess;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ChannelCredentials;
@@ -70,7 +72,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,7 +79,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Three front ends, two mailbox nodes, a search node, and Cassandra with password and TLS. An
  * attacker with the certificate of a front end reaches only accounts that are logged in there.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class StolenFrontEndIT {
     /** The methods that front ends may call without a grant. */
     private static final Set<String> LOGINS =

@@ -27,10 +27,12 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The spans that a collector receives for one IMAP command. */
+@Tag("slow")
 class TracingTest {
     @TempDir private Path data;
     private final Collector collector = new Collector();

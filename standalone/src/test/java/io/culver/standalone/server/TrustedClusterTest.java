@@ -34,10 +34,12 @@ import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One process of each role, each with its certificate. */
+@Tag("slow")
 class TrustedClusterTest {
     private static final String MAIL = "Subject: shore\r\n\r\nsea-weed\r\n";
 

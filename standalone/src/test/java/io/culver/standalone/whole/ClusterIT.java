@@ -11,6 +11,8 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.transcript.Transcripts;
 import java.io.IOException;
 import java.net.URI;
@@ -34,13 +36,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** IMAP clients on a cluster with two front ends, two mailbox nodes and Cassandra. */
-@Tag("proof")
+@Proof(group = ProofGroup.ALWAYS, minutes = 3)
 class ClusterIT {
     private static final byte[] MESSAGE =
             "Subject: hello\r\n\r\nwords to find\r\n".getBytes(StandardCharsets.US_ASCII);

@@ -5,13 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,7 +49,7 @@ class DemoIT {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void printsTheSamePasswordWithTheSameData(@TempDir Path data)
             throws IOException, InterruptedException {
         String first = passwordLine(data);

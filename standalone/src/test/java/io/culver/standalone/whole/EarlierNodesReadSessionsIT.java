@@ -17,18 +17,19 @@ import io.culver.standalone.administration.HistoryCall;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes of earlier versions use, verify and checkpoint a log whose entries record sessions. */
-@Tag("proof")
+@Proof(group = ProofGroup.VERSIONS, minutes = 3)
 class EarlierNodesReadSessionsIT {
     private static final LoginName ALICE = new LoginName(CulverProcess.ACCOUNT);
     private static final String NEW = " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=New\"]";
@@ -91,6 +92,7 @@ class EarlierNodesReadSessionsIT {
         return switch (version) {
             case FIRST -> "";
             case SECOND -> " \\[login \\p{XDigit}{8} password -]";
+            case THIRD -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
         };
     }
 

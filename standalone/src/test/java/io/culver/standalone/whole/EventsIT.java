@@ -17,6 +17,8 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.WebhookServer;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,12 +34,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";

@@ -11,6 +11,8 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -27,7 +29,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A full disk: acknowledged messages stay, others are refused with a clear answer, and the server
  * continues when there is room again. Mounts a small file system, which only root may do.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT)
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 160;

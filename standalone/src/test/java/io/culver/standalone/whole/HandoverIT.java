@@ -7,6 +7,8 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -19,7 +21,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Mailbox nodes join and stop under load, as processes on Cassandra. The load pauses while a
  * process starts, which it would starve on a small machine.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class HandoverIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 12).mapToObj(i -> "user" + i).toList();

@@ -10,6 +10,8 @@ import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.Response;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -24,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * round starts the node with an empty disk, so that it restores the index from its copy in the
  * mailbox service. {@code -Dsearch.kills=100} sets the number of kills. Fault F3, invariant I18.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT)
 class KillSearchIT {
     private static final int KILLS = Integer.getInteger("search.kills", 3);

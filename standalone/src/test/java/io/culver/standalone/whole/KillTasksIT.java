@@ -14,6 +14,8 @@ import io.culver.operations.transfer.ImportMail;
 import io.culver.operations.transfer.Imported;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.culver.transfer.grpc.AccountMail;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,12 +23,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Optional;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts a node in the middle of an import. Afterwards each message is there once. */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 class KillTasksIT {
     private static final LoginName ACCOUNT = new LoginName(CulverProcess.ACCOUNT);
 

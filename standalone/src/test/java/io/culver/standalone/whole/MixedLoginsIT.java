@@ -8,6 +8,8 @@ import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.server.CertificateAuthority;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong passwords are delayed in clusters whose processes run different versions. */
-@Tag("proof")
+@Proof(group = ProofGroup.VERSIONS, minutes = 3)
 @Timeout(600)
 class MixedLoginsIT {
     private static final String FAILED = "NO [AUTHENTICATIONFAILED]";

@@ -15,6 +15,8 @@ import io.culver.standalone.server.AuthClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.LookupClient;
 import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -22,13 +24,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An MTA's questions and restricted app passwords, with a mailbox node of commit 6afb5745. */
-@Tag("proof")
+/** An MTA's questions and restricted app passwords, with a mailbox node of version 0.2. */
+@Proof(group = ProofGroup.VERSIONS, minutes = 3)
 @Timeout(900)
 class MixedSendersIT {
     @TempDir private Path folder;

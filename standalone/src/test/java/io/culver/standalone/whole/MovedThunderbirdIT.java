@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -17,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,9 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
  * An account moves from an embedded store to Cassandra while Thunderbird has it open, as {@code
  * docs/moving.md} describes it. Thunderbird goes on with the new server, and loads only new mail.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class MovedThunderbirdIT {
-    private static final int MESSAGES = Integer.getInteger("moved.messages", 2_000);
+    private static final int MESSAGES =
+            Integer.getInteger("moved.messages", ProofSize.of(200, 2_000));
     private static final int SKIPPED = 77;
 
     @TempDir private Path folder;

@@ -3,6 +3,8 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
@@ -16,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A front end finds new nodes behind a DNS name, even if Java's security settings cache addresses
  * for ever.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT) // mostly waits
 class NameLookupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -10,6 +10,8 @@ import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.imap.RunningIdle;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -28,7 +30,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Faults F2, F7, F21, F37.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 class RoutingIT {
     private static final List<String> ACCOUNTS =
             IntStream.range(0, 8).mapToObj(i -> "user" + i).toList();

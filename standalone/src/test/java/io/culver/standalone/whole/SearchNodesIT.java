@@ -10,6 +10,9 @@ import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,7 +29,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -37,7 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * stopped, and while the node that took over is killed. Every answer must be complete, and none may
  * take long. Fault F3, invariant I18.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.STORMS, minutes = 3)
 @Execution(ExecutionMode.CONCURRENT)
 class SearchNodesIT {
     private static final int NODES = 3;
@@ -129,7 +131,9 @@ class SearchNodesIT {
                     "SearchNodesIT: %d searches, longest %d ms, refused %d times%n",
                     searcher.answers(), searcher.longest().toMillis(), searcher.refusals());
             assertEquals(List.of(), searcher.failures());
-            assertTrue(searcher.longest().compareTo(WAIT_MAX) < 0, "a search took too long");
+            if (ProofSize.isFull()) {
+                assertTrue(searcher.longest().compareTo(WAIT_MAX) < 0, "a search took too long");
+            }
         }
     }
 

@@ -23,6 +23,8 @@ import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
 import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.SmtpSink;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -48,7 +50,6 @@ import no.nav.security.mock.oauth2.token.DefaultOAuth2TokenCallback;
 import no.nav.security.mock.oauth2.token.OAuth2TokenProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -257,7 +258,7 @@ class SendingIT {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void aThousandWrongPasswordsAreHeldBackAndTheUserIsNot() throws Exception {
         String user = "alan@example.org";
         page.addAccount(user);
@@ -301,7 +302,7 @@ class SendingIT {
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void thunderbirdSends() throws IOException, InterruptedException {
         ImapFrontend imap = culver.frontend().orElseThrow();
         var runner =

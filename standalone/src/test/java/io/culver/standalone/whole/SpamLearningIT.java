@@ -8,6 +8,9 @@ import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.FakeRspamd;
 import io.culver.testkit.net.FakeRspamd.Call;
 import io.culver.testkit.net.FakeRspamd.Reply;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import io.culver.testkit.proof.ProofSize;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +22,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,13 +49,13 @@ class SpamLearningIT {
     }
 
     @Test
-    @Tag("proof")
-    void eachOfTenThousandMessagesIsLearned() throws Exception {
-        moveThereAndBack(10_000, 3);
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    void eachOfManyMessagesIsLearned() throws Exception {
+        moveThereAndBack(ProofSize.of(1_000, 10_000), 3);
     }
 
     @Test
-    @Tag("proof")
+    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
     void anotherNodeSendsTheLessonsOfOneThatIsKilled() throws Exception {
         int count = 1_000;
         List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());

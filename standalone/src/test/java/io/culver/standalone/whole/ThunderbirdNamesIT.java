@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.culver.standalone.Culver;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
@@ -16,7 +18,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Thunderbird knows an account below {@code INBOX.} from a server without UTF8=ACCEPT. Then a
  * server with the standard settings has it, where only the account has that form.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CLIENTS, minutes = 3)
 class ThunderbirdNamesIT {
     private static final int SKIPPED = 77;
 

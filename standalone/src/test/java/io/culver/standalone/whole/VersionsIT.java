@@ -3,15 +3,19 @@ package io.culver.standalone.whole;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.operations.account.AddAccounts;
+import io.culver.operations.cluster.ShowCluster;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.command.ErrorText;
 import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.transcript.Transcripts;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -24,7 +28,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs each service with an earlier version of the services that it calls and that call it. The
  * front end must match the transcripts of its own version, which use all calls between services.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.VERSIONS, minutes = 3)
 @ParameterizedClass
 @EnumSource(EarlierVersion.class)
 class VersionsIT {
@@ -116,6 +119,7 @@ class VersionsIT {
     /** The earlier server runs no operations, and the command line says so. */
     @Test
     void earlierServer() throws IOException, InterruptedException {
+        assumeTrue(version.compareTo(EarlierVersion.THIRD) < 0, "it runs operations");
         Path data = folder.resolve("server");
         String port = "--port=" + CulverProcess.freePort();
         try (var _ = startEarlier("serve", "--data=" + data, port, "--insecure-plaintext-login");
@@ -131,6 +135,25 @@ class VersionsIT {
             Path mail = Files.writeString(folder.resolve("hello.eml"), "Subject: hello\r\n\r\n");
             assertEquals(
                     0, Culver.run("import", "--account=ada", mail.toString(), "--data=" + data));
+        }
+    }
+
+    /** From 0.3 on, the command line of each version can command the server of the other. */
+    @Test
+    void operationsOfBothVersions() throws IOException, InterruptedException {
+        assumeTrue(version.compareTo(EarlierVersion.THIRD) >= 0, "it has no operations");
+        Path data = folder.resolve("operations");
+        String port = "--port=" + CulverProcess.freePort();
+        String[] serve = {"serve", "--data=" + data, port, "--insecure-plaintext-login"};
+        try (var server = startEarlier(serve);
+                AdministrationClient client = AdministrationClient.open(data)) {
+            client.run(AddAccounts.of(new LoginName("ada"), Secret.of("first")));
+            assertTrue(client.run(new ShowCluster()).store().responds());
+            var _ = server.stop();
+        }
+        try (var _ = CulverProcess.start(serve)) {
+            assertEquals(List.of("ada"), runEarlier(data, "account", "list"));
+            assertTrue(runEarlier(data, "cluster", "status").contains("store embedded: responds"));
         }
     }
 
@@ -174,7 +197,7 @@ class VersionsIT {
 
     /** Whether both versions behave as the transcript says. */
     private boolean isCommon(String transcript) {
-        return !CHANGED.contains(transcript)
+        return (version.compareTo(EarlierVersion.THIRD) >= 0 || !CHANGED.contains(transcript))
                 && Files.exists(earlier.resolve(TRANSCRIPTS).resolve(transcript));
     }
 }

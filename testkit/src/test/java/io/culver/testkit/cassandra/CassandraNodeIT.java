@@ -10,15 +10,16 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A node has the right configuration, and keeps acknowledged writes after a stop and after SIGKILL.
  */
-@Tag("proof")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
 final class CassandraNodeIT {
     private static CassandraNode node;
 

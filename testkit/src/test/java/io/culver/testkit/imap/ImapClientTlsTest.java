@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** TLS with a self-signed certificate. */
+@Tag("slow")
 final class ImapClientTlsTest {
     private static final char[] PASSWORD = "changeit".toCharArray();
 

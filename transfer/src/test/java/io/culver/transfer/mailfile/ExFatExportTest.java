@@ -12,10 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports to the file system of most USB disks. Needs root, exfatprogs and exfat-fuse. */
+@Tag("slow")
 class ExFatExportTest {
     private static final List<String> FOLDERS = List.of("", "Triage: urgent?", "etc.", "etc./a");
 

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class MigratedMessagesTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesAPowerCut() throws IOException {
         Optional<PowerCutDisk> mounted = PowerCutDisk.mountAt(folder.resolve("disk"));
         assumeTrue(mounted.isPresent(), "needs root, to mount a file system");

@@ -131,7 +131,7 @@ final class CassandraAccountDirectory implements AccountDirectory {
                 claim.filter(it -> !it.key().equals(key))
                         .filter(it -> it.isPending() || claimedRow(it, LOCAL_SERIAL).isPresent())
                         .isPresent();
-        // Accounts that version 2f6b57b added have no claim.
+        // Accounts that version 0.1 added have no claim.
         return isClaimed
                 || accounts.select(name, LOCAL_SERIAL)
                         .filter(row -> row.has(name) && !row.key().equals(key))

@@ -29,6 +29,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -253,6 +254,7 @@ class LdapPasswordsTest {
 
     /** The server still accepts connections, and the pools have some to it. */
     @Test
+    @Tag("slow")
     void avoidsAServerThatHangsWhileAnotherResponds() throws Exception {
         var requests = new AtomicInteger();
         var answers = new Semaphore(0);
@@ -284,6 +286,7 @@ class LdapPasswordsTest {
     }
 
     @Test
+    @Tag("slow")
     void avoidsAServerThatHangsBeforeItsHandshake() throws IOException {
         directory.add("1", "ada");
         try (var mute = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

@@ -69,6 +69,7 @@ class ClusterPageTest {
                                 Optional.of(
                                         new ClusterState.BucketState(
                                                 List.of("old-mail"), Optional.empty())),
+                                Optional.empty(),
                                 Optional.empty()));
         for (String part :
                 List.of(

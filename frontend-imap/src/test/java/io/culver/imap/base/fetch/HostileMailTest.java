@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Rules F5, H10, H16.
  */
+@Tag("slow")
 class HostileMailTest {
     /** The maximum size of ENVELOPE and BODYSTRUCTURE together. */
     private static final int RESPONSE_OCTETS_MAX = 8 << 20;

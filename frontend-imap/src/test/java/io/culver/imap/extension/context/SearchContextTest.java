@@ -21,11 +21,13 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
+import org.junit.jupiter.api.Tag;
 
 /**
  * A client that applies all updates has the result of a new search, whatever it and others change
  * in the mailbox. RFC 5267 §4.3; rule J17
  */
+@Tag("slow")
 class SearchContextTest {
 
     private static final CulverHost HOST = new CulverHost(Optional.empty());

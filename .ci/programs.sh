@@ -1,0 +1,39 @@
+# Installs the programs that tests use, and puts them on the path. Sourced by .ci/run, as root on Debian.
+
+# The clients that standalone/src/test/clients drives; Dovecot, which tests compare with and import from; Postfix, which delivers mail.
+clients=(
+    chromium-driver curl dovecot-imapd dovecot-sieve getmail6 imapfilter interimap isync libio-socket-ssl-perl libmail-imapclient-perl
+    fetchmail mpop neomutt offlineimap3 postfix roundcube-core roundcube-sqlite3 swaks thunderbird tmux xvfb
+)
+if ! dpkg -s "${clients[@]}" >/dev/null 2>&1; then
+    apt-get update -qq
+    DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${clients[@]}"
+fi
+
+# Exim cannot be installed beside Postfix, so its program is unpacked. Without it, its test is skipped.
+exim=${XDG_CACHE_HOME:-$HOME/.cache}/culver/exim
+unpack_exim() {
+    mkdir -p "$exim" && apt-get update -qq &&
+        DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends libgnutls-dane0 libidn12 libmariadb3 libpq5 libspf2-2 &&
+        (id Debian-exim >/dev/null 2>&1 || useradd --system --shell /usr/sbin/nologin Debian-exim) &&
+        (cd "$exim" && apt-get download -qq exim4-daemon-heavy && dpkg-deb -x exim4-daemon-heavy_*.deb . && rm exim4-daemon-heavy_*.deb)
+}
+"$exim/usr/sbin/exim4" -C /dev/null -bV >/dev/null 2>&1 || unpack_exim || echo "Exim could not be unpacked; its test is skipped" >&2
+PATH=$PATH:$exim/usr/sbin
+
+# promtool tests the alarm rules. It is unpacked, as the package would start Prometheus. Without it, that test is skipped.
+prometheus=${XDG_CACHE_HOME:-$HOME/.cache}/culver/prometheus
+unpack_promtool() {
+    mkdir -p "$prometheus" && apt-get update -qq &&
+        (cd "$prometheus" && apt-get download -qq prometheus && dpkg-deb -x prometheus_*.deb . && rm prometheus_*.deb)
+}
+[ -x "$prometheus/usr/bin/promtool" ] || unpack_promtool || echo "promtool could not be unpacked; its test is skipped" >&2
+PATH=$PATH:$prometheus/usr/bin
+
+# SeaweedFS, the second server for the contract of buckets. Without it, that test is skipped.
+if ! command -v weed >/dev/null && command -v micromamba >/dev/null; then
+    seaweedfs=${XDG_CACHE_HOME:-$HOME/.cache}/culver/seaweedfs
+    [ -x "$seaweedfs/bin/weed" ] || micromamba create -q -y -p "$seaweedfs" -c conda-forge seaweedfs=4.18 ||
+        echo "SeaweedFS could not be installed; its test is skipped" >&2
+    PATH=$PATH:$seaweedfs/bin
+fi

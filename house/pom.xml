@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.culver</groupId>
+    <artifactId>culver</artifactId>
+    <version>0.4.0</version>
+  </parent>
+
+  <artifactId>culver-house</artifactId>
+  <description>The rules about files and documents, which need no class of Culver, and the report on the times of tests.</description>
+</project>

@@ -1,0 +1,68 @@
+package io.culver.standalone.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.LmtpClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One path through the whole program on the embedded store, for {@code ./mvnw verify}. */
+class OnePathTest {
+    private static final String ADA = "ada@example.org";
+
+    /** The mailbox service may not scan messages itself, so the search index must answer. */
+    private static final Map<String, Object> SETTINGS =
+            Map.of(
+                    "culver.lmtp.enabled", true,
+                    "culver.lmtp.port", 0,
+                    "culver.mailbox.scanned-messages", 0);
+
+    @Test
+    void mailArrivesByLmtpIsFoundByImapAndIsCountedByHttp(@TempDir Path data) throws IOException {
+        try (var api = new ServedApi(data, SETTINGS)) {
+            String token = api.administrator("panel", false, false, "example.org");
+            var _ = api.call(token, "account add", "account", ADA, "hash", ServedApi.HASH).ok();
+
+            try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
+                mta.greet();
+                deliver(mta, "The ferry is late.");
+                deliver(mta, "Meet me at the harbour.");
+            }
+
+            try (ImapClient imap = api.imap(ADA)) {
+                imap.command("SELECT INBOX").orThrow();
+                assertEquals(
+                        "* SEARCH 2",
+                        imap.command("SEARCH BODY harbour").orThrow().untagged().getFirst().text());
+                String text =
+                        imap.command("FETCH 2 BODY.PEEK[TEXT]").orThrow().untagged().toString();
+                assertTrue(text.contains("Meet me at the harbour."), text);
+            }
+            var account = api.call(token, "account show", "account", ADA).ok();
+            assertEquals(2, account.at("/messages/used").asInt(), account::toString);
+        }
+    }
+
+    private static void deliver(LmtpClient mta, String text) throws IOException {
+        mta.play(
+                """
+                C: MAIL FROM:<eve@example.com>
+                S: 250
+                C: RCPT TO:<%s>
+                S: 250
+                C: DATA
+                S: 354
+                C: Subject: news
+                C:
+                C: %s
+                C: .
+                S: 250
+                """
+                        .formatted(ADA, text));
+    }
+}
