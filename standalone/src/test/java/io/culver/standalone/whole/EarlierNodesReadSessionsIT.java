@@ -2,7 +2,6 @@ package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
@@ -62,7 +61,12 @@ class EarlierNodesReadSessionsIT {
                 client.command("CREATE x2").orThrow();
                 oldClient.command("CREATE x3").orThrow();
                 try (var administration = administration(oldNode)) {
-                    assertTrue(history(administration).getLast().endsWith("create \"x3\" 0"));
+                    // Nodes before 0.3 do not show sessions.
+                    String session =
+                            version == EarlierVersion.THIRD ? byEarlierFrontEnd(version) : "";
+                    assertLinesMatch(
+                            List.of(">> earlier changes >>", ".* create \"x3\" 0" + session),
+                            history(administration));
                     new EarlierCalls(administration)
                             .setQuota(
                                     ALICE,
