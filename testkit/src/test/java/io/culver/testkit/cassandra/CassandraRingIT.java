@@ -8,16 +8,14 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** A cluster of three nodes still executes conditional writes after one node was killed. */
-@EnabledIfSystemProperty(
-        named = "culver.ring",
-        matches = "true",
-        disabledReason = "three nodes take over a minute and 4 GiB")
+@Proof(group = ProofGroup.CASSANDRA, minutes = 4)
 final class CassandraRingIT {
 
     @Test
