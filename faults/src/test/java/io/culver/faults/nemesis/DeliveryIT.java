@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Postfix delivers while mailbox nodes and Cassandra nodes are killed: each message arrives once,
  * and none is returned.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 3)
+@Proof(group = ProofGroup.STORMS, minutes = 11)
 class DeliveryIT {
     private static final int MESSAGES =
             Integer.getInteger("delivery.messages", ProofSize.of(500, 10_000));

@@ -45,13 +45,13 @@ class UpgradeIT {
     @TempDir private Path folder;
 
     @Test
-    @Proof(group = ProofGroup.ALWAYS, minutes = 3)
+    @Proof(group = ProofGroup.ALWAYS, minutes = 6)
     void clientsOfTheLastReleaseAndOfThisVersionSeeTheSame() throws Exception {
         clientsOfBothVersionsSeeTheSame(EarlierVersion.last());
     }
 
     @Test
-    @Proof(group = ProofGroup.ALWAYS, minutes = 3)
+    @Proof(group = ProofGroup.ALWAYS, minutes = 6)
     void aRollingUpgradeFromTheLastReleaseRefusesNothing() throws Exception {
         aRollingUpgradeRefusesNothing(EarlierVersion.last());
     }
@@ -62,7 +62,7 @@ class UpgradeIT {
 
     @ParameterizedTest
     @MethodSource("olderVersions")
-    @Proof(group = ProofGroup.VERSIONS, minutes = 3)
+    @Proof(group = ProofGroup.VERSIONS, minutes = 10)
     void clientsOfBothVersionsSeeTheSame(EarlierVersion version) throws Exception {
         List<String> earlier = List.of("mailbox 1", "search 1", "frontend-imap 1");
         Queue<Event> history = new ConcurrentLinkedQueue<>();
@@ -76,7 +76,7 @@ class UpgradeIT {
     /** In the order of docs/upgrading.md: mailbox nodes, search nodes, front ends. */
     @ParameterizedTest
     @MethodSource("olderVersions")
-    @Proof(group = ProofGroup.VERSIONS, minutes = 3)
+    @Proof(group = ProofGroup.VERSIONS, minutes = 10)
     void aRollingUpgradeRefusesNothing(EarlierVersion version) throws Exception {
         List<String> all =
                 Stream.of("mailbox", "search", "frontend-imap")

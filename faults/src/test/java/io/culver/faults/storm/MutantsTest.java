@@ -22,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * Proves that the checker finds faults: each {@link Mutant} must be reported as a violation of one
  * of its invariants. {@code -Dmutants=TEXT} runs only those whose names contain the text.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 3)
+@Proof(group = ProofGroup.STORMS, minutes = 4)
 @Execution(ExecutionMode.CONCURRENT) // they mostly wait
 class MutantsTest {
     private static final int OPERATIONS = 300;

@@ -94,7 +94,7 @@ class NoEventLostTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    @Proof(group = ProofGroup.STORMS, minutes = 1)
     void noneOfManyEventsIsLost() throws Exception {
         run(ProofSize.of(30, 100), ProofSize.of(2, 5));
     }
