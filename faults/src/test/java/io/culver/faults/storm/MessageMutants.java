@@ -16,9 +16,9 @@ import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.DescribeResponse;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
+import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.FetchResponse;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
-import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.grpc.Channel;
@@ -30,7 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Faults in commands on messages. */
@@ -190,16 +190,16 @@ final class MessageMutants {
     /** Contents of other messages and of other users. */
     private static List<Mutant> contents() {
         return List.of(
-                Mutant.ofRequest(
+                Mutant.ofAnswer(
                                 "returns another message's octets",
-                                MessagesGrpc.getReadMethod(),
-                                swappingOctets(),
+                                MessagesGrpc.getFetchMethod(),
+                                swappingOctets(FetchRequest::getAccountId),
                                 "I1")
                         .every(2),
-                Mutant.ofRequest(
+                Mutant.ofAnswer(
                                 "returns another user's octets",
-                                MessagesGrpc.getReadMethod(),
-                                swappingAccounts(),
+                                MessagesGrpc.getFetchMethod(),
+                                swappingOctets(_ -> ByteString.EMPTY),
                                 "I17")
                         .every(2),
                 Mutant.ofAnswer(
@@ -351,24 +351,23 @@ final class MessageMutants {
                 it.saved());
     }
 
-    private static Mutant.Request<ReadRequest> swappingOctets() {
-        Map<ByteString, Long> last = new ConcurrentHashMap<>();
-        return (_, request) -> {
-            var copy = request.toBuilder();
-            for (var stretch : copy.getStretchesBuilderList()) {
-                Long other = last.put(request.getAccountId(), stretch.getEmailId());
-                stretch.setEmailId(other == null ? stretch.getEmailId() : other);
+    /**
+     * Small messages are sent with their rows. Each gets the octets of the one that was last sent
+     * for the same key, cut or padded to its own size.
+     */
+    private static Mutant.Answer<FetchRequest, FetchResponse> swappingOctets(
+            Function<FetchRequest, ByteString> key) {
+        Map<ByteString, ByteString> last = new ConcurrentHashMap<>();
+        return (requests, response, _) -> {
+            var copy = response.toBuilder();
+            for (var content : copy.getContentsBuilderList()) {
+                ByteString own = content.getOctets();
+                ByteString other = last.put(key.apply(requests.getFirst()), own);
+                if (other != null) {
+                    content.setOctets(other.concat(own).substring(0, own.size()));
+                }
             }
             return Optional.of(copy.build());
-        };
-    }
-
-    private static Mutant.Request<ReadRequest> swappingAccounts() {
-        AtomicReference<ByteString> last = new AtomicReference<>(ByteString.EMPTY);
-        return (_, request) -> {
-            ByteString other = last.getAndSet(request.getAccountId());
-            return Optional.of(
-                    other.isEmpty() ? request : request.toBuilder().setAccountId(other).build());
         };
     }
 
