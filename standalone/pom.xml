@@ -275,9 +275,9 @@
                 </condition>
                 <echo file="${project.build.directory}/version.properties" message="number=${project.version}${line.separator}commit=${commit}${line.separator}"/>
                 <!-- Only if it differs, or each build would make a new jar. -->
-                <copy overwrite="true" todir="${project.build.outputDirectory}/io/culver/standalone/server">
+                <copy overwrite="true" todir="${project.build.outputDirectory}/io/culver">
                   <fileset dir="${project.build.directory}" includes="version.properties">
-                    <different targetdir="${project.build.outputDirectory}/io/culver/standalone/server"/>
+                    <different targetdir="${project.build.outputDirectory}/io/culver"/>
                   </fileset>
                 </copy>
               </target>

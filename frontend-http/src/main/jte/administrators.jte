@@ -19,6 +19,7 @@
                             <span>${it.domains().isEmpty() ? t.say("administrators.all-domains") : t.name(it.domains())}</span>
                             @if(it.support())<span>${t.text("administrators.support")}</span>@endif
                             @if(it.readOnly())<span>${t.text("administrators.read-only")}</span>@endif
+                            @if(it.readOnly() && it.content())<span>${t.text("administrators.content")}</span>@endif
                             @if(it.expires().isPresent())<span>${t.say("page.until", it.expires().get())}</span>@endif
                         </div>
                     </div>

@@ -39,6 +39,7 @@
                 @template.part.input(v, name = "name", label = "app-passwords.name", required = true)
                 @template.part.choice(v, "access", "app-passwords.access", AppPassword.Access.values())
                 @template.part.input(v, name = "expires", label = "page.expires", type = "date")
+                @template.part.proof(v)
                 <button class="btn btn-primary">${t.text("app-passwords.submit")}</button>
             </form>
         `)

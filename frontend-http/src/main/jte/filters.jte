@@ -63,6 +63,7 @@
                     `)
                     @if(filters.relay())
                         @template.part.input(v, name = "forward", label = "filters.forward", type = "email")
+                        @template.part.proof(v, "proof.forward", false)
                     @endif
                     @template.part.check(v, "markRead", "filters.mark-read")
                     @template.part.check(v, "flag", "filters.flag")

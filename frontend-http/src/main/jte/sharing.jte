@@ -56,6 +56,7 @@
                 `)
                 @template.part.input(v, name = "with", label = "sharing.grantee", required = true)
                 @template.part.choice(v, "level", "sharing.level", SharingPage.Level.values())
+                @template.part.proof(v)
                 <button class="btn btn-primary">${t.text("sharing.submit")}</button>
             </form>
         `)

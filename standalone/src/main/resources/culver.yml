@@ -251,6 +251,8 @@ culver:
     # The domain whose users may log in without it: with example.org, alice and alice@example.org are names
     # of the same account, unless there is one for each. Set the same value in all mailbox nodes.
     default-domain: ""
+    # The least length of a password that a user chooses. An operator's commands take any.
+    password-length: 8
 
   quota:
     # The limits of accounts for which ./culver account quota has set none: octets, such as 500M or 20G;

@@ -19,6 +19,8 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.restore.StoreStart;
 import io.culver.mailbox.store.Store;
 import java.nio.file.Files;
 import java.time.Clock;
@@ -222,7 +224,10 @@ class ArchitectureTest {
                                         .and(not(nameMatching(".*\\." + seen + "(\\$.*)?")))));
     }
 
-    /** All others use {@code AccountService.store}, which knows the forms of a name. */
+    /**
+     * All others use {@code AccountService.store}, which knows the forms of a name, or look up no
+     * name.
+     */
     @Test
     void onlyTheServiceTakesAccountsFromTheStore() {
         check(
@@ -230,7 +235,7 @@ class ArchitectureTest {
                         .that()
                         .resideInAPackage("io.culver.mailbox..")
                         .and()
-                        .doNotBelongToAnyOf(MailboxService.class)
+                        .doNotBelongToAnyOf(MailboxService.class, StoreCopy.class, StoreStart.class)
                         .should()
                         .callMethod(Store.class, "accounts"));
     }

@@ -52,6 +52,9 @@ public final class HttpFrontend implements Site {
                 request.path().startsWith("/api/") || request.path().equals("/openapi.json");
         Timer.Sample time = Timer.start(meters);
         Response response = guarded(request, isApi).with("X-Content-Type-Options", "nosniff");
+        if (request.isSecure()) { // RFC 6797 §6.1
+            response = response.with("Strict-Transport-Security", "max-age=15552000");
+        }
         time.stop(
                 meters.timer(
                         "culver_http_seconds",

@@ -25,6 +25,7 @@ import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.maildrop.AccountUidls;
+import io.culver.mailbox.move.Destination;
 import io.culver.mailbox.objects.NodeNeighbours;
 import io.culver.mailbox.objects.ObjectCommands;
 import io.culver.mailbox.owner.AccountOwners;
@@ -38,6 +39,7 @@ import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.mailbox.watch.NewMailNotices;
@@ -69,6 +71,7 @@ final class MailParts {
     private final NewMailNotices notices;
     private final DamagedContents damages;
     private final AccountUidls uidls;
+    private final AccountLives lives;
     private final StoredGlobalScripts globalScripts;
     private final Optional<ObjectCommands> objects;
     private final MessagesGrpcService.UseCases messages;
@@ -90,6 +93,7 @@ final class MailParts {
         notices = new NewMailNotices(textSearch::advance, node.threads().notices());
         damages = node.damages();
         uidls = new AccountUidls(store.uidls(), owners);
+        lives = new AccountLives(owners, store.uidls(), node.peers(), node.random());
         globalScripts =
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);
@@ -98,7 +102,7 @@ final class MailParts {
                         accounts,
                         accountService.domains(),
                         owners,
-                        uidls,
+                        lives,
                         new AclIdentifiers(accountStore, threads),
                         node.random());
         restoreMail = new RestoreMail(owners, store.messages(), notices, node.random());
@@ -203,11 +207,14 @@ final class MailParts {
                         accounts.names(), followed, new AclIdentifiers(accountStore, threads)),
                 new AccountMovesGrpcService(
                         accounts.names(),
-                        owners,
-                        store,
-                        accountStore,
-                        streaming,
-                        threads,
-                        node.random()));
+                        new Destination(
+                                owners,
+                                store,
+                                accountStore,
+                                lives,
+                                threads,
+                                node.clock(),
+                                node.random()),
+                        streaming));
     }
 }

@@ -26,6 +26,7 @@ import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.restore.StoreStart;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.spam.SpamLearning;
@@ -33,7 +34,6 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
-import io.culver.mailbox.upkeep.ResyncAccounts;
 import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
@@ -155,6 +155,8 @@ public final class MailboxService implements AutoCloseable {
                 List.of(
                         config,
                         peers,
+                        node.copy(),
+                        node.secrets(),
                         expiry,
                         dialogues,
                         watches,
@@ -200,7 +202,7 @@ public final class MailboxService implements AutoCloseable {
                                 .with((account, entries) ->
                                         receivers.beforeCommit(account, entries)),
                         config.accountHeap());
-        ResyncAccounts.afterLoss(store, store.accounts().directory(), all, node.random());
+        new StoreStart(store, all, node.copy(), threads.calls(), node.clock(), node.random()).run();
         return all;
     }
 
@@ -235,7 +237,8 @@ public final class MailboxService implements AutoCloseable {
         var feeds = new Feeds(node);
         parts.addAll(List.of(feeds, new Receivers(node, feeds)));
         receivers = learning.map(it -> it.and(feeds)).orElse(feeds);
-        learning.ifPresent(it -> it.start(owners, node.threads(), node.background(), node.pause()));
+        learning.ifPresent(it ->
+                it.start(owners, node.copy(), node.threads(), node.background(), node.pause()));
         return feeds;
     }
 

@@ -12,6 +12,8 @@ import io.culver.mailbox.objects.access.ObjectEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.spam.SpamLearning;
@@ -35,6 +37,7 @@ record NodeEnvironment(
         Optional<ObjectStorage> objects,
         DamagedContents damages,
         Peers peers,
+        StoreCopy copy,
         NodeThreads threads,
         Clock clock,
         RandomGenerator random,
@@ -69,10 +72,15 @@ record NodeEnvironment(
                 objects,
                 new DamagedContents(meters),
                 peers,
+                StoreCopy.of(store, clock),
                 threads,
                 clock,
                 random,
                 meters);
+    }
+
+    StoredSecrets secrets() {
+        return new StoredSecrets(config.accounts().credentialKeys(), peers);
     }
 
     ContentDeleter deleter() {
@@ -95,9 +103,11 @@ record NodeEnvironment(
                 store.messages(),
                 store.positions(),
                 accounts.store().registry(),
+                secrets(),
                 accounts.names(),
                 accounts.loginHistory(),
                 peers,
+                copy,
                 threads.calls(),
                 workload.inBackground(Runnable::run),
                 threads::pause,

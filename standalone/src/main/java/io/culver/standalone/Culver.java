@@ -1,10 +1,10 @@
 package io.culver.standalone;
 
+import io.culver.model.Version;
 import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.DnsCaching;
-import io.culver.standalone.server.ThisVersion;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import org.slf4j.LoggerFactory;
@@ -20,7 +20,7 @@ import picocli.CommandLine.ScopeType;
         description = "A distributed IMAP storage backend.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT, // all subcommands have --help and --version, too
-        versionProvider = Culver.Version.class)
+        versionProvider = Culver.VersionLine.class)
 public final class Culver {
     private Culver() {}
 
@@ -78,10 +78,10 @@ public final class Culver {
         return culver;
     }
 
-    static final class Version implements IVersionProvider {
+    static final class VersionLine implements IVersionProvider {
         @Override
         public String[] getVersion() {
-            return new String[] {"culver " + ThisVersion.read()};
+            return new String[] {"culver " + Version.OWN};
         }
     }
 }

@@ -77,7 +77,10 @@ class AbsenceNoteTest extends FilteredMailRig {
                 away("over", Optional.empty(), Optional.of(Instant.parse("2999-01-01T00:00:00Z"))));
         operator.run(
                 new PutScript(
-                        ada, ABSENCE, new ScriptText(script(ABSENCE).replace("2999-", "2001-"))));
+                        ada,
+                        ABSENCE,
+                        new ScriptText(script(ABSENCE).replace("2999-", "2001-")),
+                        Optional.empty()));
         deliver("late@example.com", "Subject: c");
         operator.run(
                 away("now", Optional.of(now.minusSeconds(1)), Optional.of(now.plusSeconds(3600))));
@@ -107,7 +110,8 @@ class AbsenceNoteTest extends FilteredMailRig {
                 new PutScript(
                         ada,
                         new ScriptName("inner"),
-                        new ScriptText("require \"vacation\"; if true { vacation \"mine\"; }")));
+                        new ScriptText("require \"vacation\"; if true { vacation \"mine\"; }"),
+                        Optional.empty()));
         activate(OWN, "require \"include\"; include \"inner\";");
         assertTrue(
                 operator.refused(MailError.CANNOT, away("away"))
@@ -127,7 +131,10 @@ class AbsenceNoteTest extends FilteredMailRig {
                 .forEach(i ->
                         operator.run(
                                 new PutScript(
-                                        ada, new ScriptName("s" + i), new ScriptText("keep;"))));
+                                        ada,
+                                        new ScriptName("s" + i),
+                                        new ScriptText("keep;"),
+                                        Optional.empty())));
         operator.refused(MailError.LIMIT, away("away"));
         assertEquals(UserScripts.MAX - 1, operator.run(new ListScripts(ada)).scripts().size());
     }

@@ -46,7 +46,7 @@ final class Acting {
     /** A new administrator of one domain. */
     Acting asAdministrator(String name, String domain, boolean isSupport) {
         return by(
-                run(new AddAdministrator(
+                run(AddAdministrator.of(
                                 new LoginName(name),
                                 List.of(new DomainName(domain)),
                                 isSupport,

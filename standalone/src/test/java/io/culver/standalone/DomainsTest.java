@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Version;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
-import io.culver.standalone.server.ThisVersion;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -235,7 +235,7 @@ class DomainsTest {
                             "front end this process: sessions 1",
                             "store embedded: responds",
                             "tasks: 0 running, 0 waiting",
-                            "version of this node: " + ThisVersion.read());
+                            "version of this node: " + Version.OWN);
             Eventually.eventually(() -> run("cluster status").equals(expected));
         }
     }

@@ -147,6 +147,7 @@ abstract class FilteredMailRig {
                 false,
                 false,
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -160,6 +161,7 @@ abstract class FilteredMailRig {
                 true,
                 true,
                 false,
+                Optional.empty(),
                 Optional.empty());
     }
 
@@ -173,12 +175,13 @@ abstract class FilteredMailRig {
                 false,
                 false,
                 discards,
-                Optional.of(address));
+                Optional.of(address),
+                Optional.empty());
     }
 
     void activate(ScriptName name, String script) {
-        operator.run(new PutScript(ada, name, new ScriptText(script)));
-        operator.run(new ActivateScript(ada, name));
+        operator.run(new PutScript(ada, name, new ScriptText(script), Optional.empty()));
+        operator.run(new ActivateScript(ada, name, Optional.empty()));
     }
 
     String script(ScriptName name) {

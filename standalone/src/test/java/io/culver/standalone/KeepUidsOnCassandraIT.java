@@ -5,7 +5,7 @@ import io.culver.testkit.proof.ProofGroup;
 import java.util.Map;
 
 /** The same with the store of a cluster. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 class KeepUidsOnCassandraIT extends KeepUidsTest {
     @Override
     Map<String, Object> store() {

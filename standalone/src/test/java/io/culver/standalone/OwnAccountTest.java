@@ -141,11 +141,13 @@ class OwnAccountTest {
     }
 
     private AddAppPassword appPassword() {
-        return new AddAppPassword(ada, "phone", Optional.empty(), List.of(), false, false, false);
+        return new AddAppPassword(
+                ada, "phone", Optional.empty(), List.of(), false, false, false, Optional.empty());
     }
 
     private ShareMailbox share(LoginName owner, String with, String rights) {
-        return new ShareMailbox(owner, SENT, new Grantee(with), new RightLetters(rights));
+        return new ShareMailbox(
+                owner, SENT, new Grantee(with), new RightLetters(rights), Optional.empty());
     }
 
     private String code(Seed seed, int seconds) {
@@ -199,8 +201,8 @@ class OwnAccountTest {
                         new SetMailboxUse(ada, SENT, SpecialUse.TRASH),
                         new CreateMailbox(ada, new MailboxName("Sent/new")),
                         new GetScript(ada, name),
-                        new PutScript(ada, name, new ScriptText("keep;")),
-                        new ActivateScript(ada, name),
+                        new PutScript(ada, name, new ScriptText("keep;"), Optional.empty()),
+                        new ActivateScript(ada, name, Optional.empty()),
                         new ShowAbsence(ada),
                         new ListRules(ada),
                         forwarding())
@@ -217,7 +219,8 @@ class OwnAccountTest {
                 false,
                 false,
                 false,
-                Optional.of("desk@a.example"));
+                Optional.of("desk@a.example"),
+                Optional.empty());
     }
 
     @Test
@@ -420,7 +423,9 @@ class OwnAccountTest {
         command("group", "add", "team", ada.value());
         user.run(share(ada, "$team", "lr"));
         for (Share it : user.run(new ListShares(ada, FIRST, ALL)).given()) {
-            user.run(new ShareMailbox(ada, it.mailbox(), it.with(), new RightLetters("")));
+            user.run(
+                    new ShareMailbox(
+                            ada, it.mailbox(), it.with(), new RightLetters(""), Optional.empty()));
         }
         assertEquals(List.of(), command("mailbox", "rights", ada.value(), "Sent"));
     }

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -109,8 +110,9 @@ class RelayedMailTest {
         var operations = new OperationsClient(administration.channel());
         var name = new ScriptName("main");
         String own = script.replace("\"away\"", "\"away " + round + "\"") + " # " + round;
-        operations.run(new PutScript(new LoginName(ADA), name, new ScriptText(own)));
-        operations.run(new ActivateScript(new LoginName(ADA), name));
+        operations.run(
+                new PutScript(new LoginName(ADA), name, new ScriptText(own), Optional.empty()));
+        operations.run(new ActivateScript(new LoginName(ADA), name, Optional.empty()));
     }
 
     /** Sends a message, and does not wait for the replies to it. */

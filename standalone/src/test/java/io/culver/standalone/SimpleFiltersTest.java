@@ -146,14 +146,14 @@ class SimpleFiltersTest extends FilteredMailRig {
     void overwritesNoScriptThatWasEdited() {
         operator.run(away("away"));
         String rules = script(RULES) + "# my comment\r\n";
-        operator.run(new PutScript(ada, RULES, new ScriptText(rules)));
+        operator.run(new PutScript(ada, RULES, new ScriptText(rules), Optional.empty()));
         assertTrue(operator.run(new ListRules(ada)).edited());
         assertTrue(operator.refused(MailError.CANNOT, flagging("a")).contains("another program"));
         assertFalse(operator.run(keeping(Switch.OFF)).on());
         assertTrue(operator.run(keeping(Switch.ON)).running());
         assertEquals(rules, script(RULES));
 
-        operator.run(new PutScript(ada, ABSENCE, new ScriptText("keep;")));
+        operator.run(new PutScript(ada, ABSENCE, new ScriptText("keep;"), Optional.empty()));
         assertTrue(operator.run(new ShowAbsence(ada)).edited());
         operator.refused(MailError.CANNOT, keeping(Switch.OFF));
         assertEquals("keep;", script(ABSENCE));
@@ -184,6 +184,21 @@ class SimpleFiltersTest extends FilteredMailRig {
         assertEquals("* " + OWN, command("sieve", "list", ada.value()).getLast());
     }
 
+    private static final String RULES_OF_EVERY_ACTION =
+            """
+            # The rules of Culver's console, which cannot read them after other changes.
+            require ["comparator-i;unicode-casemap", "copy", "fileinto", "imap4flags", "include", "mailbox"];
+            if address :is :comparator "i;unicode-casemap" ["To", "Cc"] "v" {
+                addflag "\\\\Seen";
+                addflag "\\\\Flagged";
+                redirect :copy "f@example.net";
+                fileinto :create "Junk";
+                include :optional "culver-absence";
+                stop;
+            }
+            include :optional "culver-absence";
+            """;
+
     /** Scripts that earlier versions have stored are recognized by these texts. */
     @Test
     void manageSieveShowsScriptsWhoseFormStays() throws IOException {
@@ -205,7 +220,8 @@ class SimpleFiltersTest extends FilteredMailRig {
                         true,
                         true,
                         false,
-                        Optional.of("f@example.net")));
+                        Optional.of("f@example.net"),
+                        Optional.empty()));
         try (var sieve = new LmtpClient(server.scripts().orElseThrow())) {
             while (!sieve.reply().startsWith("OK ")) {}
             sieve.play(
@@ -228,22 +244,7 @@ class SimpleFiltersTest extends FilteredMailRig {
                                                             .getBytes(UTF_8)),
                                     ada));
         }
-        assertEquals(
-                """
-                # The rules of Culver's console, which cannot read them after other changes.
-                require ["comparator-i;unicode-casemap", "copy", "fileinto", "imap4flags", "include", "mailbox"];
-                if address :is :comparator "i;unicode-casemap" ["To", "Cc"] "v" {
-                    addflag "\\\\Seen";
-                    addflag "\\\\Flagged";
-                    redirect :copy "f@example.net";
-                    fileinto :create "Junk";
-                    include :optional "culver-absence";
-                    stop;
-                }
-                include :optional "culver-absence";
-                """
-                        .replace("\n", "\r\n"),
-                script(RULES));
+        assertEquals(RULES_OF_EVERY_ACTION.replace("\n", "\r\n"), script(RULES));
     }
 
     @Test
@@ -290,7 +291,9 @@ class SimpleFiltersTest extends FilteredMailRig {
                         operator.refused(MailError.INVALID, operation)
                                 .startsWith("arguments." + text),
                         text));
-        operator.refused(MailError.INVALID, new PutScript(ada, OWN, new ScriptText("redirect;")));
+        operator.refused(
+                MailError.INVALID,
+                new PutScript(ada, OWN, new ScriptText("redirect;"), Optional.empty()));
         operator.refused(MailError.INVALID, new CheckScript(new ScriptText("redirect;")));
         operator.refused(MailError.NO_SUCH_MAILBOX, filing(Part.TO, Match.IS, "a", "Missing"));
         Commands.refuses(

@@ -17,6 +17,11 @@ public interface LostChanges {
     /** Whether clients may know UIDs and mod-sequences that the store would give again. */
     boolean exist();
 
+    /** Whether they are lost as the store is a backup. Then the original may still run. */
+    default boolean isBackup() {
+        return false;
+    }
+
     /** To be called when every mailbox has a new UIDVALIDITY. */
     void forget();
 }

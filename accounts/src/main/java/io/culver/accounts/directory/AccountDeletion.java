@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -29,6 +31,7 @@ public final class AccountDeletion {
     private final MailLifecycle mail;
     private final AccessChange.Listener listener;
     private final Clock clock;
+    private final List<Consumer<AccountId>> erasers = new CopyOnWriteArrayList<>();
 
     public AccountDeletion(
             AccountStore store, MailLifecycle mail, AccessChange.Listener listener, Clock clock) {
@@ -40,6 +43,13 @@ public final class AccountDeletion {
         this.mail = mail;
         this.listener = listener;
         this.clock = clock;
+    }
+
+    /**
+     * Adds what deletes further data of an account once it cannot be restored. It can be repeated.
+     */
+    public void onErase(Consumer<AccountId> eraser) {
+        erasers.add(eraser);
     }
 
     /**
@@ -61,6 +71,7 @@ public final class AccountDeletion {
         mail.deleteContents(account);
         store.credentials().deleteAll(account);
         store.logins().delete(account);
+        erasers.forEach(it -> it.accept(account));
     }
 
     private AccountId delete(LoginName login, Instant time) {
@@ -146,6 +157,7 @@ public final class AccountDeletion {
     public void forget(AccountId account) {
         store.credentials().deleteAll(account);
         store.logins().delete(account);
+        erasers.forEach(it -> it.accept(account));
         store.sharing().deleteAll(account);
         groups.removeFromAll(account);
         directory.forgetDeletion(account);

@@ -2,6 +2,7 @@ package io.culver.faults.nemesis;
 
 import io.culver.testkit.disk.FileDamage;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -36,8 +37,8 @@ final class EmbeddedFaults {
     }
 
     /**
-     * Kills the process, and flips a bit early in its write-ahead log. If it refuses to start, the
-     * sound file is put back. If it starts, the checker finds what it has lost.
+     * Kills the process, and flips a bit in the middle of its write-ahead log. If it refuses to
+     * start, the sound file is put back. If it starts, the checker finds what it has lost.
      */
     static String damagedLog(FaultContext context) throws IOException, InterruptedException {
         ClusterProcess process = context.cluster().frontends().getFirst();
@@ -52,7 +53,8 @@ final class EmbeddedFaults {
             return "nothing to damage";
         }
         Path log = written.get();
-        long at = context.random().nextLong(LOG_MIN / 4);
+        // Not earlier, where the accounts are added without which no session could end the storm.
+        long at = Files.size(log) / 2 + context.random().nextLong(LOG_MIN / 4);
         int bit = context.random().nextInt(Byte.SIZE);
         FileDamage.flip(log, at, bit);
         process.launch();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A short version of {@code faults/storm}: real processes, a few faults, and the checker at the
  * end. The storm on one process runs while the cluster still starts.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 3)
+@Proof(group = ProofGroup.STORMS, minutes = 25)
 @Execution(ExecutionMode.CONCURRENT)
 class StormIT {
     private static final int USERS = 4;

@@ -28,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -41,6 +42,8 @@ public final class Api implements Site {
     /** What programs send with JSON, or by default. Any other body is a file. */
     private static final Pattern NO_FILE =
             Pattern.compile("(?i)application/(json|x-www-form-urlencoded) *(;.*)?");
+
+    private static final Pattern NEXT_OBJECT = Pattern.compile("}\\s*+\\{");
 
     private final Map<String, Route> routes =
             Route.all().stream().collect(Collectors.toMap(Route::path, it -> it));
@@ -117,7 +120,9 @@ public final class Api implements Site {
     private Response post(Route route, Request request, OperationsClient client) {
         byte[] start = read(request.body(), HttpLimits.SMALL_JSON_OCTETS + 1);
         var body = new SequenceInputStream(new ByteArrayInputStream(start), request.body());
-        Optional<String> file = fileInBody(route, request).filter(_ -> start.length > 0);
+        Optional<String> file =
+                fileInBody(route, request)
+                        .filter(_ -> start.length > 0 && !isJsonAsText(request, start));
         if (file.isPresent()) {
             Map<String, List<String>> query = new LinkedHashMap<>(request.query());
             query.put(file.get(), List.of(upload(request, file.get(), body, client).value()));
@@ -143,6 +148,21 @@ public final class Api implements Site {
                                 || request.header("content-type")
                                         .filter(NO_FILE.asMatchPredicate().negate())
                                         .isPresent());
+    }
+
+    /**
+     * JavaScript sends a string as {@code text/plain}. One object without a query is no file of
+     * accounts.
+     */
+    private static boolean isJsonAsText(Request request, byte[] body) {
+        if (!request.query().isEmpty()
+                || request.header("content-type")
+                        .filter(it -> it.toLowerCase(Locale.ROOT).startsWith("text/plain"))
+                        .isEmpty()) {
+            return false;
+        }
+        String text = new String(body, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
+        return text.startsWith("{") && !NEXT_OBJECT.matcher(text).find();
     }
 
     private static byte[] read(InputStream body, int most) {

@@ -5,6 +5,7 @@ import io.culver.imap.store.OpenLogin;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.proto.SessionCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
 import io.culver.proto.mailbox.v1.Grant;
@@ -171,7 +172,7 @@ final class GrantedLogins {
                 }
             }
         }
-        return page.setTotal(open.size()).build();
+        return page.setTotal(open.size()).setVersion(VersionCodec.OWN).build();
     }
 
     private void renewLater() {

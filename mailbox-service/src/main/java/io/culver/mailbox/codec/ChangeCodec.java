@@ -11,6 +11,7 @@ import io.culver.proto.AclCodec;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.InternalDateCodec;
+import io.culver.proto.LifeCodec;
 import io.culver.proto.MailboxCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.NumberCodec;
@@ -64,18 +65,17 @@ final class ChangeCodec {
                             .setRefused(UidSetCodec.encode(it.refused()));
             case Change.MessagesExpunged it ->
                     entry.getMessagesExpungedBuilder()
+                            .setExpired(it.isExpiry())
                             .setMailboxId(it.mailbox().value())
                             .setUids(UidSetCodec.encode(it.uids()));
             case Change.MessagesCopied it -> entry.setMessagesCopied(encode(it));
             case Change.MessagesMoved it -> entry.setMessagesMoved(encode(it.asCopied()));
-            case Change.UidValidityRenewed it ->
-                    entry.getUidValidityRenewedBuilder()
-                            .setUidValidity(NumberCodec.encode(it.uidValidity()))
-                            .addAllMailboxIds(
-                                    it.mailboxes().stream()
-                                            .map(MailboxId::value)
-                                            .sorted()
-                                            .toList());
+            case Change.UidValidityRenewed it -> entry.setUidValidityRenewed(encode(it));
+            case Change.LifeBegun it ->
+                    entry.getLifeBegunBuilder()
+                            .setLife(LifeCodec.encode(it.life()))
+                            .setNextMailboxId(it.nextMailbox().value())
+                            .setRenewed(encode(it.renewed()));
             case Change.QuotaChanged it ->
                     entry.getQuotaChangedBuilder().addAllSettings(QuotaCodec.encode(it.settings()));
             case Change.MetadataChanged it -> entry.setMetadataChanged(encode(it));
@@ -88,6 +88,14 @@ final class ChangeCodec {
                             .setFirst(it.first().value())
                             .setCount(it.count());
         }
+    }
+
+    private static EntryProto.UidValidityRenewed encode(Change.UidValidityRenewed change) {
+        return EntryProto.UidValidityRenewed.newBuilder()
+                .setUidValidity(NumberCodec.encode(change.uidValidity()))
+                .addAllMailboxIds(
+                        change.mailboxes().stream().map(MailboxId::value).sorted().toList())
+                .build();
     }
 
     private static EntryProto.MetadataChanged encode(Change.MetadataChanged change) {
@@ -178,12 +186,8 @@ final class ChangeCodec {
                     new Change.EmailIdsReserved(
                             NumberCodec.emailId(entry.getEmailIdsReserved().getFirst()),
                             entry.getEmailIdsReserved().getCount());
-            case UID_VALIDITY_RENEWED ->
-                    new Change.UidValidityRenewed(
-                            NumberCodec.uidValidity(entry.getUidValidityRenewed().getUidValidity()),
-                            entry.getUidValidityRenewed().getMailboxIdsList().stream()
-                                    .map(NumberCodec::mailboxId)
-                                    .collect(Collectors.toSet()));
+            case UID_VALIDITY_RENEWED -> decode(entry.getUidValidityRenewed());
+            case LIFE_BEGUN -> decode(entry.getLifeBegun());
             case QUOTA_CHANGED ->
                     new Change.QuotaChanged(
                             QuotaCodec.decode(entry.getQuotaChanged().getSettingsList()));
@@ -194,6 +198,21 @@ final class ChangeCodec {
                             AclCodec.decode(entry.getAclChanged().getEntry()));
             case CHANGE_NOT_SET -> throw ChecksummedFrame.newer();
         };
+    }
+
+    private static Change.UidValidityRenewed decode(EntryProto.UidValidityRenewed message) {
+        return new Change.UidValidityRenewed(
+                NumberCodec.uidValidity(message.getUidValidity()),
+                message.getMailboxIdsList().stream()
+                        .map(NumberCodec::mailboxId)
+                        .collect(Collectors.toSet()));
+    }
+
+    private static Change decode(EntryProto.LifeBegun message) {
+        return new Change.LifeBegun(
+                LifeCodec.decode(message.getLife()),
+                NumberCodec.mailboxId(message.getNextMailboxId()),
+                decode(message.getRenewed()));
     }
 
     private static Change decode(EntryProto.MetadataChanged message) {
@@ -283,7 +302,9 @@ final class ChangeCodec {
 
     private static Change decode(EntryProto.MessagesExpunged message) {
         return new Change.MessagesExpunged(
-                NumberCodec.mailboxId(message.getMailboxId()), notEmpty(message.getUids()));
+                NumberCodec.mailboxId(message.getMailboxId()),
+                notEmpty(message.getUids()),
+                message.getExpired());
     }
 
     private static Change.MessagesCopied copied(EntryProto.MessagesTransferred message) {

@@ -7,11 +7,13 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.OpWindow;
 import io.culver.model.EntryHash;
+import io.culver.model.Lives;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
+import io.culver.proto.LifeCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.QuotaCodec;
@@ -29,6 +31,9 @@ public final class RootCodec {
 
     /** Encodes a root to be stored under this id. */
     public static Octets encode(CheckpointRoot root, ObjectId id) {
+        if (!root.counters().lives().equals(Lives.FIRST)) {
+            return ChecksummedFrame.sealWithLives(message(root), id.bits());
+        }
         return root.annotations().isEmpty()
                 ? ChecksummedFrame.seal(message(root), id.bits())
                 : ChecksummedFrame.sealExtended(message(root), id.bits());
@@ -43,6 +48,7 @@ public final class RootCodec {
                         .setNextEmailId(counters.nextEmail())
                         .setLastUidValidity((int) counters.lastUidValidity())
                         .setHistoryOctets(root.historyOctets())
+                        .addAllLives(LifeCodec.encode(counters.lives()))
                         .addAllQuota(QuotaCodec.encode(root.quota()))
                         .addAllCatalogues(encode(root.catalogues()))
                         .addAllSuperseded(encode(root.superseded().all()))
@@ -140,7 +146,8 @@ public final class RootCodec {
                         NumberCodec.modSeq(message.getSeq()),
                         message.getNextMailboxId(),
                         message.getNextEmailId(),
-                        Integer.toUnsignedLong(message.getLastUidValidity())),
+                        Integer.toUnsignedLong(message.getLastUidValidity()),
+                        LifeCodec.decode(message.getLivesList())),
                 message.getHash().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new EntryHash(IdCodec.uuid(message.getHash()))),

@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AnnotationName;
 import io.culver.model.EmailId;
 import io.culver.model.ListedMailbox;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
@@ -76,23 +77,34 @@ public final class AccountState {
      * @param seq of the last entry
      * @param lastUidValidity the highest UIDVALIDITY of any mailbox so far
      */
-    public record Counters(ModSeq seq, long nextMailbox, long nextEmail, long lastUidValidity) {
-        static final Counters BEGIN = new Counters(ModSeq.ZERO, 1, 1, 0);
+    public record Counters(
+            ModSeq seq, long nextMailbox, long nextEmail, long lastUidValidity, Lives lives) {
+        static final Counters BEGIN = new Counters(ModSeq.ZERO, 1, 1, 0, Lives.FIRST);
 
         Counters at(ModSeq last) {
-            return new Counters(last, nextMailbox, nextEmail, lastUidValidity);
+            return new Counters(last, nextMailbox, nextEmail, lastUidValidity, lives);
         }
 
         Counters after(NewMailbox it) {
-            return new Counters(seq, it.id().value() + 1, nextEmail, it.uidValidity().value());
+            return new Counters(
+                    seq, it.id().value() + 1, nextEmail, it.uidValidity().value(), lives);
         }
 
         Counters after(UidValidity last) {
-            return new Counters(seq, nextMailbox, nextEmail, last.value());
+            return new Counters(seq, nextMailbox, nextEmail, last.value(), lives);
+        }
+
+        Counters after(Change.LifeBegun it) {
+            return new Counters(
+                    seq,
+                    it.nextMailbox().value(),
+                    it.life().firstEmail().value(),
+                    lastUidValidity,
+                    lives.plus(it.life()));
         }
 
         Counters after(EmailId first, int count) {
-            return new Counters(seq, nextMailbox, first.value() + count, lastUidValidity);
+            return new Counters(seq, nextMailbox, first.value() + count, lastUidValidity, lives);
         }
     }
 
@@ -126,6 +138,10 @@ public final class AccountState {
 
     public Counters counters() {
         return counters;
+    }
+
+    public Lives lives() {
+        return counters.lives();
     }
 
     /** The first email id that was not reserved yet. */
@@ -280,9 +296,16 @@ public final class AccountState {
         return below;
     }
 
+    /** Whether an entry with this change and number can be the next one. */
+    public boolean isFollowedBy(Change change, ModSeq seq) {
+        return change instanceof Change.LifeBegun it
+                ? it.life().follows().equals(seq()) && it.life().first().equals(seq)
+                : seq.equals(seq().next());
+    }
+
     /** The state after the entry, which must be the next one of the log. */
     public AccountState apply(Entry entry, ModSeq seq) {
-        if (!seq.equals(seq().next())) {
+        if (!isFollowedBy(entry.change(), seq)) {
             throw new IllegalArgumentException("entry does not follow the state");
         }
         Answer answer = entry.change().answer(seq);

@@ -7,6 +7,7 @@ import io.culver.model.CopyResult;
 import io.culver.model.EmailId;
 import io.culver.model.ExpungeResult;
 import io.culver.model.FlagChange;
+import io.culver.model.Life;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
@@ -93,7 +94,8 @@ public sealed interface Change {
     record FlagsChanged(MailboxId mailbox, UidSet changed, FlagChange change, UidSet refused)
             implements Change {}
 
-    record MessagesExpunged(MailboxId mailbox, UidSet uids) implements Change {}
+    /** {@code isExpiry} is false in all entries of versions before 0.4. */
+    record MessagesExpunged(MailboxId mailbox, UidSet uids, boolean isExpiry) implements Change {}
 
     /**
      * The source messages, all of which exist, get UIDs from {@code first} on in the target.
@@ -144,6 +146,10 @@ public sealed interface Change {
             mailboxes = Set.copyOf(mailboxes);
         }
     }
+
+    /** The first entry of a later life. {@link NewLife} decides its numbers. */
+    record LifeBegun(Life life, MailboxId nextMailbox, UidValidityRenewed renewed)
+            implements Change {}
 
     /** Replaces all quota settings of the account. */
     record QuotaChanged(Map<QuotaResource, QuotaSetting> settings) implements Change {
@@ -215,6 +221,7 @@ public sealed interface Change {
                                     seq, it.uidValidity(), it.sourceUids(), it.targetUids()));
             case EmailIdsReserved it -> new Answer.Reserved(seq, it.first(), it.count());
             case UidValidityRenewed _ -> new Answer.Done(seq);
+            case LifeBegun _ -> new Answer.Done(seq);
             case QuotaChanged _ -> new Answer.Done(seq);
             case MetadataChanged _ -> new Answer.Done(seq);
             case AclChanged _ -> new Answer.Done(seq);
@@ -238,6 +245,7 @@ public sealed interface Change {
                     MessagesMoved _,
                     EmailIdsReserved _,
                     UidValidityRenewed _,
+                    LifeBegun _,
                     QuotaChanged _,
                     MetadataChanged _,
                     AclChanged _ ->
@@ -265,6 +273,7 @@ public sealed interface Change {
             case MessagesMoved it -> union(Set.of(it.source()), Set.of(it.target()));
             case EmailIdsReserved _ -> Set.of();
             case UidValidityRenewed it -> it.mailboxes();
+            case LifeBegun it -> it.renewed().mailboxes();
             case QuotaChanged _ -> Set.of();
             case MetadataChanged it -> {
                 Set<MailboxId> former = toSet(it.use().flatMap(NewUse::former));

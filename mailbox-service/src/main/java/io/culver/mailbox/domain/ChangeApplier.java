@@ -51,6 +51,8 @@ final class ChangeApplier {
             case Change.EmailIdsReserved it ->
                     state.with(state.counters().after(it.first(), it.count()));
             case Change.UidValidityRenewed it -> renew(state, it, seq);
+            case Change.LifeBegun it ->
+                    renew(state.with(state.counters().after(it)), it.renewed(), seq);
             case Change.QuotaChanged it -> state.with(it.settings());
             case Change.MetadataChanged it -> annotate(state, it, seq);
             case Change.AclChanged it ->

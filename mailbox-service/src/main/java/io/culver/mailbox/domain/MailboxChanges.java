@@ -37,7 +37,7 @@ public final class MailboxChanges {
             Uid recentFrom,
             Actor actor) {
         Optional<MailboxState> found = state.mailbox(id).map(it -> it.as(actor));
-        if (found.isEmpty()) {
+        if (found.isEmpty() || state.lives().renewAfter(since)) {
             return new MailboxDelta.Gone();
         }
         MailboxState mailbox = found.get();
@@ -232,6 +232,7 @@ public final class MailboxChanges {
                         Change.FlagsChanged _,
                         Change.EmailIdsReserved _,
                         Change.UidValidityRenewed _,
+                        Change.LifeBegun _,
                         Change.QuotaChanged _,
                         Change.MetadataChanged _,
                         Change.AclChanged _ -> {}

@@ -137,8 +137,7 @@ final class MailboxDecisions {
 
     /**
      * Ids and UIDVALIDITY always ascend, so that a mailbox is never mistaken for an older one of
-     * the same name. As it follows the time, a new UIDVALIDITY usually also exceeds those that were
-     * assigned after a backup and lost by restoring it.
+     * the same name. See also {@link NewLife}.
      */
     private UidValidity nextUidValidity(int createdBefore) {
         long validity =

@@ -94,6 +94,10 @@ final class MessageDecisions {
         if (request.messages().stream().anyMatch(it -> it.email().value() >= next)) {
             throw new MailException(MailError.INVALID, "An email id was not reserved");
         }
+        if (request.messages().stream().anyMatch(it -> state.lives().skip(it.email()))) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "The account was restored meanwhile; try again");
+        }
         requireUids(mailbox, request.messages().size());
         Rights rights = mailbox.acl().rightsOf(actor);
         List<NewMessage> spelled =
@@ -195,13 +199,17 @@ final class MessageDecisions {
                                 .mapToObj(it::uid))
                 .limit(ExpiryLimits.MESSAGES_AT_ONCE)
                 .forEach(expired::add);
-        return expunged(request.mailbox(), expired.build());
+        return expunged(request.mailbox(), expired.build(), true);
     }
 
     private Decision expunged(MailboxId mailbox, UidSet uids) {
+        return expunged(mailbox, uids, false);
+    }
+
+    private Decision expunged(MailboxId mailbox, UidSet uids, boolean isExpiry) {
         return uids.isEmpty()
                 ? new Decision.Nothing(new Answer.Expunged(new ExpungeResult(state.seq(), uids)))
-                : new Decision.Write(new Change.MessagesExpunged(mailbox, uids));
+                : new Decision.Write(new Change.MessagesExpunged(mailbox, uids, isExpiry));
     }
 
     Decision copy(Request.CopyMessages request) {

@@ -154,6 +154,8 @@ public final class NotifyEvents {
             }
             case Change.UidValidityRenewed it ->
                     it.mailboxes().forEach(id -> add(committed, Kind.FLAGS, id));
+            case Change.LifeBegun it ->
+                    it.mailboxes().forEach(id -> add(committed, Kind.FLAGS, id));
             case Change.EmailIdsReserved _, Change.QuotaChanged _, Change.AclChanged _ -> {}
         }
     }

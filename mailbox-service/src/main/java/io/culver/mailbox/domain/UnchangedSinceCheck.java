@@ -95,6 +95,7 @@ final class UnchangedSinceCheck {
                     Change.Unsubscribed _,
                     Change.EmailIdsReserved _,
                     Change.UidValidityRenewed _,
+                    Change.LifeBegun _,
                     Change.QuotaChanged _,
                     Change.MetadataChanged _,
                     Change.AclChanged _ ->

@@ -9,6 +9,8 @@ import io.culver.mailbox.limits.EventLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.MessageStore;
@@ -30,9 +32,11 @@ public record EventEnvironment(
         MessageStore messages,
         LogPositions positions,
         Registry registry,
+        StoredSecrets secrets,
         RecordedNames names,
         LoginHistory logins,
         Peers peers,
+        StoreCopy copy,
         Executor threads,
         Executor background,
         Pause pause,
@@ -48,7 +52,7 @@ public record EventEnvironment(
     }
 
     StoredReceivers receivers() {
-        return new StoredReceivers(registry);
+        return new StoredReceivers(registry, secrets);
     }
 
     StoredPositions positionsOf(EventReceiver receiver, boolean ofAlarms) {

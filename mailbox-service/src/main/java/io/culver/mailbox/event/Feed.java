@@ -133,8 +133,12 @@ final class Feed {
                         throw new CancellationException("The receiver is removed");
                     }
                 };
-        senders.ifPresent(
-                it -> it.start(new EventCalls(this, caller, node.meters()), node.threads(), pause));
+        senders.ifPresent(it ->
+                it.start(
+                        new EventCalls(this, caller, node.meters()),
+                        node.copy(),
+                        node.threads(),
+                        pause));
     }
 
     void remove() {

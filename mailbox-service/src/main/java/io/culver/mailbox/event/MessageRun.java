@@ -70,6 +70,7 @@ record MessageRun(EventKind kind, long count, Part part) {
                     Change.Unsubscribed _,
                     Change.EmailIdsReserved _,
                     Change.UidValidityRenewed _,
+                    Change.LifeBegun _,
                     Change.QuotaChanged _,
                     Change.MetadataChanged _,
                     Change.AclChanged _ ->

@@ -40,7 +40,9 @@ final class PageCollector implements PastVisitor {
     public boolean visit(AccountState before, ModSeq seq, Entry entry) {
         boolean isNext = before.seq().equals(from.known());
         if (!hasVisited && !isNext) {
-            events.add(AccountEvent.lost(before.seq().value(), entry.time(), false));
+            // A position among skipped numbers is of a life that was given up.
+            ModSeq last = from.known().isAfter(before.seq()) ? seq : before.seq();
+            events.add(AccountEvent.lost(last.value(), entry.time(), false));
         }
         hasVisited = true;
         long known = isNext ? from.part() : 0;

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Adds, shows and removes receivers, and serves those without an address. Thread-safe. */
@@ -45,7 +46,11 @@ public final class Receivers {
      * Adds a receiver. It gets the events of all changes that begin after this has returned. Fails
      * with {@code ALREADY_EXISTS} or {@code LIMIT}.
      */
-    public EventReceiver add(EventReceiver.Name name, Set<EventKind> kinds, Optional<URI> address) {
+    public EventReceiver add(
+            EventReceiver.Name name,
+            Set<EventKind> kinds,
+            Optional<URI> address,
+            Optional<EventReceiver.Owner> owner) {
         requireRoom(name, stored.all());
         RecordedNames names = node.names();
         names.recordAll(entry ->
@@ -57,7 +62,7 @@ public final class Receivers {
         Instant now = node.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         var receiver =
                 new EventReceiver(
-                        name, newNumber(others), kinds, address, Secret.of(key), now, false);
+                        name, newNumber(others), kinds, address, Secret.of(key), now, false, owner);
         if (!stored.add(receiver)) {
             throw taken();
         }
@@ -112,6 +117,11 @@ public final class Receivers {
     /** All receivers, in the order of their names. */
     public List<EventReceiver> all() {
         return stored.all();
+    }
+
+    /** The names of the receivers that meet a condition. */
+    public List<EventReceiver.Name> names(Predicate<EventReceiver> condition) {
+        return all().stream().filter(condition).map(EventReceiver::name).toList();
     }
 
     /** Fails with {@code NO_SUCH_TARGET} if no receiver has this name. */

@@ -5,6 +5,7 @@ import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.event.codec.ReceiverCodec;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.mailbox.limits.EventLimits;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import java.util.List;
@@ -13,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The receivers and their last errors, in the registry. */
-record StoredReceivers(Registry registry) {
+record StoredReceivers(Registry registry, StoredSecrets secrets) {
     private static final Logger log = LoggerFactory.getLogger(StoredReceivers.class);
     private static final String RECEIVERS = "receiver";
     private static final String ERRORS = "receiver-error";
@@ -26,9 +27,9 @@ record StoredReceivers(Registry registry) {
     }
 
     /** A damaged row must not stop the commits of all accounts. */
-    private static Optional<EventReceiver> read(Row row) {
+    private Optional<EventReceiver> read(Row row) {
         try {
-            return Optional.of(ReceiverCodec.receiver(row.value()));
+            return Optional.of(ReceiverCodec.receiver(secrets.open(row)));
         } catch (MailException damage) {
             log.atWarn()
                     .addKeyValue("receiver", row.name())
@@ -47,20 +48,21 @@ record StoredReceivers(Registry registry) {
     }
 
     Optional<EventReceiver> find(EventReceiver.Name name) {
-        return registry.find(RECEIVERS, name.toString()).flatMap(StoredReceivers::read);
+        return registry.find(RECEIVERS, name.toString()).flatMap(this::read);
     }
 
     /** Returns false if its name is taken. */
     boolean add(EventReceiver receiver) {
-        return registry.add(
-                new Row(RECEIVERS, receiver.name().toString(), ReceiverCodec.encode(receiver)));
+        return registry.add(new Row(RECEIVERS, receiver.name().toString(), sealed(receiver)));
+    }
+
+    private Octets sealed(EventReceiver receiver) {
+        return secrets.seal(RECEIVERS, receiver.name().toString(), ReceiverCodec.encode(receiver));
     }
 
     /** If this changes nothing, another caller has done the same. */
     void markRemoved(EventReceiver receiver) {
-        var _ =
-                row(receiver)
-                        .map(it -> registry.replace(it, ReceiverCodec.encode(receiver.removed())));
+        var _ = row(receiver).map(it -> registry.replace(it, sealed(receiver.removed())));
     }
 
     void delete(EventReceiver receiver) {
@@ -70,7 +72,8 @@ record StoredReceivers(Registry registry) {
 
     private Optional<Row> row(EventReceiver receiver) {
         return registry.find(RECEIVERS, receiver.name().toString())
-                .filter(it -> ReceiverCodec.receiver(it.value()).number() == receiver.number());
+                .filter(it ->
+                        ReceiverCodec.receiver(secrets.open(it)).number() == receiver.number());
     }
 
     Optional<EventReceiver.Failure> lastError(EventReceiver receiver) {

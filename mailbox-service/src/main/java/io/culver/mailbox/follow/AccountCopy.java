@@ -138,7 +138,8 @@ final class AccountCopy {
                         new ModSeq(Math.max(last.value(), highest + MOD_SEQ_MARGIN)),
                         nextMailbox,
                         nextEmail,
-                        lastValidity());
+                        lastValidity(),
+                        before.lives());
         Map<QuotaResource, QuotaSetting> quota = new HashMap<>(before.quotaSettings());
         quota.putAll(source.quota());
         quota.values().removeIf(it -> it instanceof QuotaSetting.Standard);

@@ -1,19 +1,20 @@
 package io.culver.mailbox.grpc;
 
 import io.culver.accounts.directory.AccountNames;
-import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.move.AccountReader;
 import io.culver.mailbox.move.AccountWriter;
+import io.culver.mailbox.move.ArrivalCheck;
+import io.culver.mailbox.move.Destination;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.proto.mailbox.v1.CheckAccountResponse;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.proto.mailbox.v1.HoldAccountResponse;
 import io.culver.proto.mailbox.v1.ReadAccountRequest;
@@ -24,40 +25,25 @@ import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /** The gRPC service {@code culver.mailbox.v1.AccountMoves}. */
 public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMovesImplBase {
     private final AccountNames names;
     private final AccountOwners owners;
-    private final Store store;
-    private final AccountStore accounts;
+    private final Destination here;
     private final AccountReader reader;
     private final Streaming streaming;
-    private final Executor threads;
-    private final RandomGenerator random;
 
     /** The accounts that are being written. */
     private final Set<AccountId> arriving = ConcurrentHashMap.newKeySet();
 
-    public AccountMovesGrpcService(
-            AccountNames names,
-            AccountOwners owners,
-            Store store,
-            AccountStore accounts,
-            Streaming streaming,
-            Executor threads,
-            RandomGenerator random) {
+    public AccountMovesGrpcService(AccountNames names, Destination here, Streaming streaming) {
         this.names = names;
-        this.owners = owners;
-        this.store = store;
-        this.accounts = accounts;
+        this.here = here;
         this.streaming = streaming;
-        this.threads = threads;
-        this.random = random;
-        reader = new AccountReader(owners, store, accounts);
+        owners = here.owners();
+        reader = new AccountReader(owners, here.store(), here.accounts());
     }
 
     @Override
@@ -87,8 +73,25 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public StreamObserver<AccountParts> writeAccount(
             StreamObserver<WriteAccountResponse> response) {
-        return new AccountWriteStream(
-                new AccountWriter(owners, store, accounts, arriving, threads, random), response);
+        var writer = new AccountWriter(here, arriving);
+        return new AccountWriteStream<>(
+                writer,
+                () -> WriteAccountResponse.newBuilder().addAllDropped(writer.finish()).build(),
+                response);
+    }
+
+    @Override
+    public StreamObserver<AccountParts> checkAccount(
+            StreamObserver<CheckAccountResponse> response) {
+        var check = new ArrivalCheck(here);
+        return new AccountWriteStream<>(check, () -> encode(check.finish()), response);
+    }
+
+    private static CheckAccountResponse encode(ArrivalCheck.Result result) {
+        return CheckAccountResponse.newBuilder()
+                .setDeleted(result.deleted().value())
+                .setContinuesDeleted(result.continuesDeleted())
+                .build();
     }
 
     @Override
@@ -101,8 +104,17 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void releaseAccount(
             ReleaseAccountRequest request, StreamObserver<ReleaseAccountResponse> response) {
-        owners.release(find(request.getLogin()));
-        Unary.answer(response, ReleaseAccountResponse.getDefaultInstance());
+        AccountId account = find(request.getLogin());
+        if (request.getWasElsewhere()) {
+            here.lives().takeBack(account);
+        } else {
+            owners.release(account);
+        }
+        Unary.answer(
+                response,
+                ReleaseAccountResponse.newBuilder()
+                        .setFollows(owners.isFollowing(account))
+                        .build());
     }
 
     private AccountId find(String login) {

@@ -108,7 +108,12 @@ final class AccountPartCodec {
             out.accept(
                     new AccountPart.Beginning(
                             IdCodec.accountId(message.getBeginning().getAccountId()),
-                            NameCodec.loginNames(message.getBeginning().getNamesList())));
+                            NameCodec.loginNames(message.getBeginning().getNamesList()),
+                            new AccountPart.Terms(
+                                    message.getBeginning().getMayBeOutdated(),
+                                    message.getBeginning().getKeepsRights(),
+                                    NumberCodec.modSeq(
+                                            message.getBeginning().getReplacesDeleted()))));
         }
         for (StoredContent it : message.getContentsList()) {
             out.accept(

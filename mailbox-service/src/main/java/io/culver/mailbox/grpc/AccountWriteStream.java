@@ -1,21 +1,23 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.mailbox.move.AccountWriter;
+import io.culver.mailbox.move.Arrival;
 import io.culver.proto.mailbox.v1.AccountParts;
-import io.culver.proto.mailbox.v1.WriteAccountResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
+import java.util.function.Supplier;
 
 /**
- * One call of WriteAccount. gRPC delivers the next parts only after the previous ones were written,
- * so a slow store slows the caller down.
+ * One call of WriteAccount or CheckAccount. gRPC delivers the next parts only after the previous
+ * ones were written, so a slow store slows the caller down.
  */
-final class AccountWriteStream implements StreamObserver<AccountParts> {
-    private final AccountWriter writer;
-    private final StreamObserver<WriteAccountResponse> response;
+final class AccountWriteStream<R> implements StreamObserver<AccountParts> {
+    private final Arrival writer;
+    private final StreamObserver<R> response;
+    private final Supplier<R> finish;
     private boolean isOver;
 
-    AccountWriteStream(AccountWriter writer, StreamObserver<WriteAccountResponse> response) {
+    AccountWriteStream(Arrival writer, Supplier<R> finish, StreamObserver<R> response) {
+        this.finish = finish;
         this.writer = writer;
         this.response = response;
     }
@@ -37,10 +39,7 @@ final class AccountWriteStream implements StreamObserver<AccountParts> {
     @Override
     public void onCompleted() {
         if (!isOver) {
-            endIfItFails(() -> {
-                writer.finish();
-                Unary.answer(response, WriteAccountResponse.getDefaultInstance());
-            });
+            endIfItFails(() -> Unary.answer(response, finish.get()));
         }
     }
 

@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.history.AccountHistory;
 import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -17,6 +18,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Secret;
 import io.culver.proto.IdCodec;
+import io.culver.proto.LifeCodec;
 import io.culver.proto.NameCodec;
 import io.culver.proto.NewAccountCodec;
 import io.culver.proto.NumberCodec;
@@ -57,6 +59,8 @@ import io.culver.proto.mailbox.v1.SetRetentionRequest;
 import io.culver.proto.mailbox.v1.SetRetentionResponse;
 import io.culver.proto.mailbox.v1.ShowHistoryRequest;
 import io.culver.proto.mailbox.v1.ShowHistoryResponse;
+import io.culver.proto.mailbox.v1.ShowLivesRequest;
+import io.culver.proto.mailbox.v1.ShowLivesResponse;
 import io.culver.proto.mailbox.v1.UndeleteAccountRequest;
 import io.culver.proto.mailbox.v1.UndeleteAccountResponse;
 import io.culver.proto.mailbox.v1.UndeleteMessagesRequest;
@@ -220,6 +224,17 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
             UndeleteAccountRequest request, StreamObserver<UndeleteAccountResponse> response) {
         accounts.deletion().undelete(NameCodec.loginName(request.getLogin()));
         Unary.answer(response, UndeleteAccountResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void showLives(ShowLivesRequest request, StreamObserver<ShowLivesResponse> response) {
+        AccountState.Counters numbers = settings.numbers(IdCodec.accountId(request.getAccountId()));
+        Unary.answer(
+                response,
+                ShowLivesResponse.newBuilder()
+                        .setLast(numbers.seq().value())
+                        .addAllLives(LifeCodec.encode(numbers.lives()))
+                        .build());
     }
 
     @Override

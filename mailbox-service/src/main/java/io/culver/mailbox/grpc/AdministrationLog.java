@@ -89,7 +89,7 @@ public final class AdministrationLog implements ServerInterceptor {
         /** The first message of a moved account has its names, the last one its login name. */
         void name(AccountParts parts) {
             moved = parts.hasEnd() ? parts.getEnd().getLogin() : moved;
-            moved = parts.hasBeginning() ? parts.getBeginning().getNames(0) : moved;
+            moved = parts.getBeginning().getNamesList().stream().findFirst().orElse(moved);
             account = moved;
         }
 

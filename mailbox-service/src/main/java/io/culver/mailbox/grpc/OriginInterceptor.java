@@ -23,14 +23,17 @@ import io.grpc.ServerInterceptor;
  * end cannot name the session of another user, nor pose as a delivery or an operator.
  */
 public final class OriginInterceptor implements ServerInterceptor {
-    /** For calls with the administration token. */
+    /** For calls with the administration token. Those of a task name who has started it. */
     public static final ServerInterceptor OF_OPERATORS =
             new ServerInterceptor() {
                 @Override
                 public <Q, R> ServerCall.Listener<Q> interceptCall(
                         ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-                    return Contexts.interceptCall(
-                            CallOrigin.of(new Origin.Operator()), call, headers, next);
+                    Origin origin =
+                            OriginHeader.read(headers) instanceof Origin.Operator named
+                                    ? named
+                                    : new Origin.Operator();
+                    return Contexts.interceptCall(CallOrigin.of(origin), call, headers, next);
                 }
             };
 

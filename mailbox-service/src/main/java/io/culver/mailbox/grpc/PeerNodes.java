@@ -1,5 +1,6 @@
 package io.culver.mailbox.grpc;
 
+import com.datastax.oss.driver.api.core.metadata.Node;
 import io.culver.accounts.grpc.GrpcThrottlePeers;
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -88,8 +89,8 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
-    public Optional<String> withoutBucket() {
-        return sweepers.withoutBucket(nodes.ring().ready(), ownNames);
+    public List<Node> others() {
+        return sweepers.others(nodes.ring().ready(), ownNames);
     }
 
     @Override

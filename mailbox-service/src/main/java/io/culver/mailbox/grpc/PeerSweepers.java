@@ -1,8 +1,10 @@
 package io.culver.mailbox.grpc;
 
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.mailbox.v1.SweepingGrpc;
 import io.culver.proto.mailbox.v1.TakesSlicesRequest;
 import io.culver.proto.mailbox.v1.TakesSlicesResponse;
@@ -10,6 +12,7 @@ import io.culver.proto.routing.Ring;
 import io.grpc.Channel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,13 +70,18 @@ final class PeerSweepers {
         return answer(node).map(TakesSlicesResponse::getTakesSlices).orElse(true);
     }
 
-    /** A node that is not known to read from a bucket. */
-    Optional<String> withoutBucket(Set<String> ready, Set<String> own) {
-        return ready.stream()
-                .filter(it ->
-                        !own.contains(it)
-                                && answer(it).filter(TakesSlicesResponse::getReadsBucket).isEmpty())
-                .findFirst();
+    /** What the ready nodes but this one report of themselves. */
+    List<Peers.Node> others(Set<String> ready, Set<String> own) {
+        return ready.stream().filter(it -> !own.contains(it)).sorted().map(this::describe).toList();
+    }
+
+    private Peers.Node describe(String node) {
+        Optional<TakesSlicesResponse> answer = answer(node);
+        return new Peers.Node(
+                node,
+                answer.isPresent(),
+                answer.flatMap(it -> VersionCodec.decode(it.getVersion())),
+                answer.filter(TakesSlicesResponse::getReadsBucket).isPresent());
     }
 
     private Optional<TakesSlicesResponse> answer(String node) {

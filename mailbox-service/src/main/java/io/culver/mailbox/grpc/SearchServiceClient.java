@@ -10,14 +10,17 @@ import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.SearchCriteria;
+import io.culver.model.Version;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.IdentifyRequest;
+import io.culver.proto.search.v1.IdentifyResponse;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
@@ -33,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
@@ -66,12 +70,24 @@ public final class SearchServiceClient implements TextSearch {
         return NamedNodes.of(search, SearchServiceClient::requestName, clock);
     }
 
+    /** The version of a search node; absent before 0.4, and if it does not answer. */
+    public static Optional<Version> version(Channel node) {
+        try {
+            return VersionCodec.decode(identify(node).getVersion());
+        } catch (StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static IdentifyResponse identify(Channel node) {
+        return SearchGrpc.newBlockingStub(node)
+                .withDeadlineAfter(MailboxLimits.NOTICE_TIMEOUT)
+                .identify(IdentifyRequest.getDefaultInstance());
+    }
+
     private static String requestName(Channel node) {
         try {
-            return SearchGrpc.newBlockingStub(node)
-                    .withDeadlineAfter(MailboxLimits.NOTICE_TIMEOUT)
-                    .identify(IdentifyRequest.getDefaultInstance())
-                    .getName();
+            return identify(node).getName();
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 return ""; // a node of an earlier version

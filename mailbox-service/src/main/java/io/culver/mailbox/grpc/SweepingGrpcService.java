@@ -2,6 +2,7 @@ package io.culver.mailbox.grpc;
 
 import io.culver.model.AccountId;
 import io.culver.proto.IdCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.mailbox.v1.ResumeReceiversRequest;
 import io.culver.proto.mailbox.v1.ResumeReceiversResponse;
 import io.culver.proto.mailbox.v1.SweepRequest;
@@ -57,6 +58,7 @@ public final class SweepingGrpcService extends SweepingGrpc.SweepingImplBase {
                 TakesSlicesResponse.newBuilder()
                         .setTakesSlices(hasRounds)
                         .setReadsBucket(readsBucket)
+                        .setVersion(VersionCodec.OWN)
                         .build());
     }
 }

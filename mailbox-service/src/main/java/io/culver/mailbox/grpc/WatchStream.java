@@ -13,6 +13,7 @@ import io.culver.model.login.OpenSession;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.SessionCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.log.ChangeLine;
 import io.culver.proto.mailbox.v1.SessionEnd;
 import io.culver.proto.mailbox.v1.SessionPage;
@@ -143,7 +144,13 @@ final class WatchStream implements StreamObserver<WatchRequest> {
                         .toList();
         Optional<Long> total = Optional.of(page.getTotal()).filter(_ -> page.hasTotal());
         sessions.receive(
-                page.getQuery(), new FrontEndSessions.Page(watch, open, page.getNext(), total));
+                page.getQuery(),
+                new FrontEndSessions.Page(
+                        watch,
+                        open,
+                        page.getNext(),
+                        total,
+                        VersionCodec.decode(page.getVersion())));
     }
 
     private static WatchResponse encode(Notice notice) {

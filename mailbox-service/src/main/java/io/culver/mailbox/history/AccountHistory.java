@@ -216,7 +216,7 @@ public final class AccountHistory {
                             name.apply(it.source()),
                             name.apply(it.target()));
             case Change.EmailIdsReserved it -> new Summary("reserve", List.of(), it.count(), "");
-            case Change.UidValidityRenewed _ -> ofMailboxes("resync");
+            case Change.UidValidityRenewed _, Change.LifeBegun _ -> ofMailboxes("resync");
             case Change.QuotaChanged _ -> ofMailboxes("quota");
             case Change.MetadataChanged it ->
                     new Summary("metadata", it.mailbox().map(name).stream().toList(), 0, "");

@@ -107,7 +107,8 @@ public final class AccountPast {
         AccountOwner owner = owners.owner(account);
         var activity =
                 new DeviceActivity(
-                        since.orElseGet(owner::keptSince), new Authors(owner.current(), groups));
+                        since.orElseGet(() -> owner.kept().since()),
+                        new Authors(owner.current(), groups));
         var _ = owner.replay(since, activity);
         return activity.devices();
     }

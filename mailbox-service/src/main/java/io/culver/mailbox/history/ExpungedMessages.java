@@ -65,6 +65,7 @@ final class ExpungedMessages implements PastVisitor {
                     Change.MessagesMoved _,
                     Change.EmailIdsReserved _,
                     Change.UidValidityRenewed _,
+                    Change.LifeBegun _,
                     Change.QuotaChanged _,
                     Change.MetadataChanged _,
                     Change.AclChanged _ -> {}

@@ -104,6 +104,7 @@ public interface MailVisitor extends PastVisitor {
                     Change.Unsubscribed _,
                     Change.EmailIdsReserved _,
                     Change.UidValidityRenewed _,
+                    Change.LifeBegun _,
                     Change.QuotaChanged _,
                     Change.MetadataChanged _,
                     Change.AclChanged _ -> {}

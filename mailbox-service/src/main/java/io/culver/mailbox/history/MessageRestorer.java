@@ -129,7 +129,7 @@ final class MessageRestorer {
 
     /** Halves the batch if it is too large for one entry, as messages with many flags can be. */
     private List<AppendResult> append(Request.RestoreMessages request) {
-        owner.requireStillKept(since);
+        owner.kept().requireContents(since);
         List<NewMessage> messages = request.messages();
         try {
             return execute(request) instanceof Answer.Appended(var result)

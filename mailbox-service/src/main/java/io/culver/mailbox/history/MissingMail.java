@@ -65,7 +65,7 @@ public final class MissingMail {
         var authors = new Authors(owner.current(), groups);
         var losses =
                 new Losses(
-                        owner.keptSince(),
+                        owner.kept().since(),
                         authors,
                         needsRows ? choice::includes : Losses.RowChoice.NONE);
         AccountState now = owner.replay(Optional.empty(), losses);

@@ -129,7 +129,7 @@ public final class RestoreMail {
     public Recovered undelete(
             AccountId account, DeletedMessageFilter filter, MailboxName into, RecoveryRun run) {
         AccountOwner owner = owners.owner(account);
-        Instant since = filter.since().orElseGet(owner::keptSince);
+        Instant since = filter.since().orElseGet(() -> owner.kept().since());
         ExpungedMessages expunged = new ExpungedMessages(filter, since);
         AccountState now = owner.replay(filter.since(), expunged);
         EmailSet deleted = new EmailSet();

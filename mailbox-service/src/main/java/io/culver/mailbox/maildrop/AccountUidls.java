@@ -1,15 +1,14 @@
 package io.culver.mailbox.maildrop;
 
 import io.culver.mailbox.codec.UidlPageCodec;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.OpId;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.Uidls;
@@ -48,11 +47,14 @@ public final class AccountUidls {
     }
 
     /**
-     * Gives all mailboxes a new UIDVALIDITY, and records that the messages of INBOX keep the old
-     * one for POP3. The record comes first: it has no effect until the UIDVALIDITY is new.
+     * Records that the messages of INBOX keep their UIDVALIDITY for POP3. To be called before it is
+     * renewed: until then, the record has no effect.
      */
-    public void renewUidValidity(AccountId account, OpId op) {
-        MailboxState inbox = inbox(account);
+    public void keepAcrossRenewal(AccountId account, AccountState state) {
+        state.mailbox(MailboxName.INBOX).ifPresent(inbox -> keepAcrossRenewal(account, inbox));
+    }
+
+    private void keepAcrossRenewal(AccountId account, MailboxState inbox) {
         Uidls before = readOrDiscard(account);
         // After a restore, the pages can be newer than the log.
         List<Uidls.Former> former = new ArrayList<>(before.former());
@@ -64,7 +66,6 @@ public final class AccountUidls {
         Map<Uid, String> kept = new HashMap<>(before.kept());
         kept.keySet().removeIf(uid -> uid.compareTo(inbox.uidNext()) >= 0);
         replace(account, before.kept(), kept);
-        var _ = owners.owner(account).execute(op, new Request.RenewUidValidity());
     }
 
     /** Damaged pages must not keep clients of IMAP from learning that their caches are wrong. */

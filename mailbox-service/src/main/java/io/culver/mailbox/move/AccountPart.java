@@ -22,10 +22,21 @@ import java.util.Set;
 /** A part of an account that is moved. Octets are as they are stored, with their checksums. */
 public sealed interface AccountPart {
     /** The first part. */
-    record Beginning(AccountId account, Set<LoginName> names) implements AccountPart {
+    record Beginning(AccountId account, Set<LoginName> names, Terms terms) implements AccountPart {
         public Beginning {
             names = Set.copyOf(names);
         }
+    }
+
+    /**
+     * How the caller wants the account to arrive.
+     *
+     * @param mayBeOutdated whether the account may have gone on from this state
+     * @param keepsRights see {@link ForeignRights}
+     * @param replaces the last change of the deleted account that is removed for it; or zero
+     */
+    record Terms(boolean mayBeOutdated, boolean keepsRights, ModSeq replaces) {
+        static final Terms NONE = new Terms(false, false, ModSeq.ZERO);
     }
 
     /**

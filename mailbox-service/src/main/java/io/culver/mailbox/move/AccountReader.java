@@ -64,7 +64,7 @@ public final class AccountReader {
         AccountId account = entry.account();
         NamedContents named = NamedContents.of(owners.owner(account), since);
         if (since.equals(ModSeq.ZERO)) {
-            out.accept(new AccountPart.Beginning(account, entry.names()));
+            out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
         }
         LongIterator each = named.emails().getLongIterator();
         while (each.hasNext()) {

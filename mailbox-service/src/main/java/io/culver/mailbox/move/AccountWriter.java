@@ -15,22 +15,18 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.ExpirySetting;
-import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,15 +34,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Writes one account that comes from another store. Its login names are added last, so nobody can
- * open it before it is complete. For a single caller, who must call {@link #discard} after any
- * failure.
+ * open it before it is complete.
  *
  * <p>Until the log arrives, the account has one that only reserves email ids, by which contents can
  * be found and deleted.
  */
-public final class AccountWriter {
+public final class AccountWriter implements Arrival {
     private static final Logger logger = LoggerFactory.getLogger(AccountWriter.class);
 
+    private final Destination here;
     private final AccountOwners owners;
     private final Store store;
     private final AccountStore accounts;
@@ -63,6 +59,12 @@ public final class AccountWriter {
     /** Null before the first entry has arrived. */
     private @Nullable ArrivingLog log;
 
+    private AccountPart.Terms terms = AccountPart.Terms.NONE;
+
+    /** The numbers that the account had reached here before it was deleted. */
+    private Optional<AccountState.Counters> given = Optional.empty();
+
+    private final ForeignRights rights = new ForeignRights();
     private boolean isComplete;
 
     /**
@@ -70,25 +72,17 @@ public final class AccountWriter {
      *
      * @param arriving all accounts that are being written, to refuse a second attempt meanwhile
      */
-    public AccountWriter(
-            AccountOwners owners,
-            Store store,
-            AccountStore accounts,
-            Set<AccountId> arriving,
-            Executor threads,
-            RandomGenerator random) {
-        this.owners = owners;
-        this.store = store;
-        this.accounts = accounts;
+    public AccountWriter(Destination here, Set<AccountId> arriving) {
+        this.here = here;
         this.arriving = arriving;
-        this.random = random;
-        writes = new PendingWrites(threads);
+        owners = here.owners();
+        store = here.store();
+        accounts = here.accounts();
+        random = here.random();
+        writes = new PendingWrites(here.threads());
     }
 
-    /**
-     * Writes the next part. Can fail with {@code ALREADY_EXISTS}; with {@code CORRUPTION} if the
-     * parts do not make a sound account.
-     */
+    @Override
     public void write(AccountPart part) {
         switch (part) {
             case AccountPart.Beginning it -> begin(it);
@@ -116,30 +110,38 @@ public final class AccountWriter {
         if (account != null || isComplete) {
             throw new MailException(MailError.INVALID, "One account at a time");
         }
-        for (LoginName name : beginning.names()) {
-            requireFree(name, id);
-        }
         if (!arriving.add(id)) {
             throw new MailException(
                     MailError.UNAVAILABLE, "An earlier attempt has not ended yet: try again");
         }
-        account = id;
-        Optional<Head> earlier = store.accountLog().head(id);
-        if (earlier.filter(it -> !it.isClosed()).isPresent() && isListed(id)) {
-            leave();
-            throw isHere();
+        terms = beginning.terms();
+        try {
+            if (here.check(beginning)
+                    .filter(it -> !it.seq().equals(terms.replaces()))
+                    .isPresent()) {
+                throw new MailException(
+                        MailError.ALREADY_EXISTS,
+                        "The account was deleted here, and 'culver account undelete' can restore it; --replace gives it up");
+            }
+            given = terms.mayBeOutdated() ? numbersOfDeleted(id) : Optional.empty();
+        } catch (RuntimeException refusal) {
+            arriving.remove(id);
+            throw refusal;
         }
+        account = id; // only now may a failure delete anything
         removeAll(id); // of an interrupted move, or of the deleted account
         store.accountLog().create(id);
     }
 
-    private void requireFree(LoginName name, AccountId id) {
-        Optional<DirectoryEntry> taken = accounts.directory().find(name);
-        if (taken.isPresent()) {
-            throw taken.get().account().equals(id)
-                    ? isHere()
-                    : new MailException(
-                            MailError.ALREADY_EXISTS, "Another account has the name " + name);
+    private Optional<AccountState.Counters> numbersOfDeleted(AccountId id) {
+        try {
+            return Optional.of(owners.wholeState(id).readAny().state().counters());
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_ACCOUNT
+                    && failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Optional.empty();
         }
     }
 
@@ -150,22 +152,6 @@ public final class AccountWriter {
             account = null;
             arriving.remove(id);
         }
-    }
-
-    private static MailException isHere() {
-        return new MailException(MailError.ALREADY_EXISTS, "The account is here already");
-    }
-
-    /** Whether the account exists, maybe under another name. */
-    private boolean isListed(AccountId id) {
-        List<AccountId> found = new ArrayList<>();
-        accounts.directory()
-                .forEach(entry -> {
-                    if (entry.account().equals(id)) {
-                        found.add(id);
-                    }
-                });
-        return !found.isEmpty();
     }
 
     private void removeAll(AccountId id) {
@@ -245,9 +231,19 @@ public final class AccountWriter {
         log.finish(end);
         // Fails unless the whole state and the log fit together.
         AccountState state = owners.owner(id).current();
-        AclIdentifiers.shares(state).recordIn(accounts.sharing(), id, end.entry().login());
+        here.check(end.entry(), state);
+        if (terms.mayBeOutdated()) {
+            var _ = here.lives().begin(id, given);
+        }
+        if (!terms.keepsRights()) {
+            owners.owner(id).executeAll(rights.narrowing(state));
+        }
+        AclIdentifiers.shares(owners.owner(id).current())
+                .recordIn(accounts.sharing(), id, end.entry().login());
         for (StoredCredential it : end.credentials()) {
-            var _ = accounts.credentials().add(id, it);
+            if (terms.keepsRights() || rights.keeps(it)) {
+                var _ = accounts.credentials().add(id, it);
+            }
         }
         if (end.logins().isPresent()) {
             var logins = new StoredLogins(newId(), end.lastLogin(), end.logins().get());
@@ -286,14 +282,18 @@ public final class AccountWriter {
         isComplete = true;
     }
 
-    /** Fails with {@code INVALID} if the account is incomplete. */
-    public void finish() {
+    /**
+     * Returns the rights that were dropped. Fails with {@code INVALID} if the account is
+     * incomplete.
+     */
+    public List<String> finish() {
         if (!isComplete) {
             throw new MailException(MailError.INVALID, "The end of the account is missing");
         }
+        return rights.dropped();
     }
 
-    /** Deletes what was written, unless users may have logged in. */
+    @Override
     public void discard() {
         writes.await();
         AccountId id = account;

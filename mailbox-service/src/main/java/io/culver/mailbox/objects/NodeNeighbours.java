@@ -4,6 +4,7 @@ import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.objects.move.Neighbours;
 import io.culver.mailbox.objects.move.Survey;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.TextSearch;
@@ -66,7 +67,7 @@ public record NodeNeighbours(
 
     @Override
     public void requireReadersEverywhere() {
-        Optional<String> node = peers.withoutBucket();
+        Optional<String> node = peers.without(Capability.BUCKET).map(Peers.Node::name);
         if (node.isPresent()) {
             throw new MailException(
                     MailError.UNAVAILABLE,

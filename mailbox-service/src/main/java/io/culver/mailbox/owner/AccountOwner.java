@@ -10,7 +10,6 @@ import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
-import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
@@ -19,6 +18,7 @@ import io.culver.model.Attempt;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
@@ -68,7 +68,11 @@ public final class AccountOwner {
         this.residents = residents;
         weight = new AccountWeight(() -> residents.weighed(this));
         emailIds =
-                new EmailIds(it -> execute(newOp(), it), this::hasNoEmailIds, environment.clock());
+                new EmailIds(
+                        it -> execute(newOp(), it),
+                        this::hasNoEmailIds,
+                        this::knownLives,
+                        environment.clock());
         timeline =
                 new Timeline(
                         account,
@@ -106,6 +110,12 @@ public final class AccountOwner {
 
     private boolean hasNoEmailIds() {
         return cachedOutline().nextEmail().equals(AccountState.EMPTY.nextEmail());
+    }
+
+    private Lives knownLives() {
+        return known().or(() -> timeline.knownOutline().map(it -> it.outline().state()))
+                .map(AccountState::lives)
+                .orElse(Lives.FIRST);
     }
 
     private void followWeight() {
@@ -398,12 +408,7 @@ public final class AccountOwner {
      *     past; {@code UNAVAILABLE} if the past was trimmed meanwhile; {@code CORRUPTION}
      */
     public AccountState replay(Optional<Instant> since, PastVisitor visitor) {
-        if (since.filter(it -> it.isBefore(keptSince())).isPresent()) {
-            throw PastReader.tooLongAgo();
-        }
-        if (since.filter(it -> it.isAfter(environment.clock().instant())).isPresent()) {
-            throw new MailException(MailError.CANNOT, "The time is in the future");
-        }
+        since.ifPresent(kept()::require);
         Head head = timeline.head();
         return damaged.watch(
                 account,
@@ -411,19 +416,9 @@ public final class AccountOwner {
                 () -> new PastReader(account, environment, head).replay(since, visitor));
     }
 
-    /** The beginning of the retention period. */
-    public Instant keptSince() {
-        return environment.retention(account).begin(environment.clock().instant());
-    }
-
-    /**
-     * Fails with {@code CANNOT} if contents of the account's state at this time may soon be
-     * deleted. To be called right before they are restored.
-     */
-    public void requireStillKept(Instant time) {
-        if (time.isBefore(keptSince().minus(RetentionLimits.RESTORE_TIME))) {
-            throw PastReader.tooLongAgo();
-        }
+    public KeptPast kept() {
+        Instant now = environment.clock().instant();
+        return new KeptPast(environment.retention(account).begin(now), now);
     }
 
     /** The first UID that is \Recent. RFC 3501 §2.3.2 */

@@ -5,6 +5,7 @@ import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.MemoryLimits;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
@@ -345,6 +346,11 @@ public final class AccountOwners implements AutoCloseable {
     /** Replaces the state of an account as a whole. */
     public WholeState wholeState(AccountId account) {
         return new WholeState(account, environment, () -> owners.remove(account));
+    }
+
+    /** Reads an account from another log, with the objects of this store. */
+    public WholeState wholeState(AccountId account, AccountLog other) {
+        return new WholeState(account, environment.with(other), () -> {});
     }
 
     /**

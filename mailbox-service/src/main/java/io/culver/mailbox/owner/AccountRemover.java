@@ -8,12 +8,14 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 
 /**
@@ -39,7 +41,7 @@ final class AccountRemover {
             if (!head.get().isClosed()) {
                 return;
             }
-            deleteContents(firstUnreservedEmail(head.get()));
+            deleteContents(head.get());
             environment.log().delete(account);
         }
         List<ObjectId> objects = environment.snapshots().list(account);
@@ -50,47 +52,54 @@ final class AccountRemover {
 
     /** Deletes the contents that a closed log names, and keeps the rest for {@link #remove}. */
     void removeContents() {
-        environment
-                .log()
-                .head(account)
-                .filter(Head::isClosed)
-                .ifPresent(head -> deleteContents(firstUnreservedEmail(head)));
+        environment.log().head(account).filter(Head::isClosed).ifPresent(this::deleteContents);
     }
 
     /**
      * Deletes the newest contents first. After an interruption, a search from the first id then
      * still finds those that are left.
      */
-    private void deleteContents(long end) {
-        for (long to = end; to > 1; to -= RetentionLimits.SWEPT_AT_ONCE) {
-            int deleted = environment.contents().deleteAll(account, emailsBefore(to));
-            environment.metrics().swept(deleted);
-            pause.run();
+    private void deleteContents(Head head) {
+        Lives lives = unlessDamaged(() -> lives(head), () -> Lives.FIRST);
+        long first = lives.later().isEmpty() ? 1 : lives.later().getLast().firstEmail().value();
+        long end = unlessDamaged(() -> endFromLog(head), () -> endFromContents(first));
+        for (Lives.Emails range : lives.emailsBelow(end).reversed()) {
+            for (long to = range.to(); to > range.from(); to -= RetentionLimits.SWEPT_AT_ONCE) {
+                int deleted =
+                        environment.contents().deleteAll(account, emailsBefore(to, range.from()));
+                environment.metrics().swept(deleted);
+                pause.run();
+            }
         }
         environment.contents().forget(account);
     }
 
-    private static List<EmailId> emailsBefore(long end) {
-        return LongStream.range(Math.max(1, end - RetentionLimits.SWEPT_AT_ONCE), end)
+    private static List<EmailId> emailsBefore(long end, long first) {
+        return LongStream.range(Math.max(first, end - RetentionLimits.SWEPT_AT_ONCE), end)
                 .mapToObj(EmailId::new)
                 .toList();
     }
 
-    /**
-     * The first email id that was never reserved; if the log is damaged, the first one after the
-     * contents that were found.
-     */
-    private long firstUnreservedEmail(Head head) {
+    /** The log of a deleted account will not be repaired. */
+    private static <T> T unlessDamaged(Supplier<T> read, Supplier<T> otherwise) {
         try {
-            return endFromLog(head);
+            return read.get();
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION || ChecksummedFrame.isNewer(failure)) {
                 throw failure;
             }
-            return endFromContents(); // the log is damaged, and will not be repaired
+            return otherwise.get();
         }
     }
 
+    private Lives lives(Head head) {
+        return head.checkpoint()
+                .map(new CheckpointReader(account, environment)::root)
+                .map(it -> it.counters().lives())
+                .orElse(Lives.FIRST);
+    }
+
+    /** The first email id that was never reserved. */
     private long endFromLog(Head head) {
         Optional<Checkpoint> checkpoint = head.checkpoint();
         ModSeq since = checkpoint.map(Checkpoint::seq).orElse(ModSeq.ZERO);
@@ -108,11 +117,12 @@ final class AccountRemover {
         return end;
     }
 
-    private long endFromContents() {
-        long end = 1;
+    /** The first email id after the contents that are found. */
+    private long endFromContents(long first) {
+        long end = first;
         for (long to = end; to < end + RetentionLimits.UNUSED_EMAIL_IDS; ) {
             to += RetentionLimits.SWEPT_AT_ONCE;
-            if (environment.contents().isAny(account, emailsBefore(to))) {
+            if (environment.contents().isAny(account, emailsBefore(to, first))) {
                 end = to;
             }
         }

@@ -10,6 +10,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -73,7 +74,7 @@ final class AccountVerifier {
         compareWithStored();
         installed.ifPresent(it -> it.stored().retained().archives().forEach(this::readArchive));
         reportIf(
-                last.value() < head.floor().value(),
+                head.floor().next().isAfter(after(last)),
                 "archives: end at " + last.value() + ", but the log begins after " + head.floor());
         while (head.seq().isAfter(last)) {
             if (!readPage()) {
@@ -87,6 +88,14 @@ final class AccountVerifier {
         Optional<AccountState> whole = state.filter(it -> it.seq().equals(head.seq()));
         reportIf(whole.isEmpty(), "state: cannot be computed up to the end of the log");
         return new Verification(whole, entries, List.copyOf(differences), hasNewer);
+    }
+
+    private Lives lives() {
+        return installed.map(it -> it.state().lives()).orElse(Lives.FIRST);
+    }
+
+    private ModSeq after(ModSeq seq) {
+        return lives().after(seq);
     }
 
     private void reportIf(boolean isDifferent, String difference) {
@@ -186,7 +195,15 @@ final class AccountVerifier {
     private boolean readPage() {
         List<LogEntry> page;
         try {
-            page = environment.log().entries(account, last, CheckpointLimits.LOG_PAGE_ENTRIES);
+            page =
+                    environment
+                            .log()
+                            .entries(
+                                    account,
+                                    lives().skip(head.floor()) && head.floor().isAfter(last)
+                                            ? head.floor()
+                                            : last,
+                                    CheckpointLimits.LOG_PAGE_ENTRIES);
         } catch (MailException failure) {
             reportIf(
                     requireCorruption(failure),
@@ -207,7 +224,7 @@ final class AccountVerifier {
     private void verifyEntry(ModSeq seq, Octets stored) {
         String name = "entry " + seq.value() + ": ";
         entries++;
-        reportIf(!seq.equals(last.next()), name + "does not have the number after " + last.value());
+        reportIf(!seq.equals(after(last)), name + "does not have the number after " + last.value());
         last = seq;
         try {
             EntryCodec.Linked linked = EntryCodec.decode(stored);

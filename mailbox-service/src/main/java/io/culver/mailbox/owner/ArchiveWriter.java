@@ -9,7 +9,10 @@ import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Copies entries into archives before they are trimmed from the log, and merges small adjacent
@@ -65,14 +68,16 @@ final class ArchiveWriter {
      */
     private void merge(List<Archive> archives, List<ObjectId> merged) {
         while (archives.size() > RetentionLimits.SMALL_ARCHIVES) {
-            List<Archive> cheapest = run(archives, 0);
-            for (int i = 1; i <= archives.size() - RetentionLimits.MERGED_ARCHIVES; i++) {
-                List<Archive> next = run(archives, i);
-                cheapest = octets(next) < octets(cheapest) ? next : cheapest;
-            }
-            if (octets(cheapest) > RetentionLimits.ARCHIVE_OCTETS) {
+            Optional<List<Archive>> found =
+                    IntStream.rangeClosed(0, archives.size() - RetentionLimits.MERGED_ARCHIVES)
+                            .mapToObj(i -> run(archives, i))
+                            .filter(ArchiveWriter::isOfOneLife)
+                            .min(Comparator.comparingLong(ArchiveWriter::octets))
+                            .filter(it -> octets(it) <= RetentionLimits.ARCHIVE_OCTETS);
+            if (found.isEmpty()) {
                 return;
             }
+            List<Archive> cheapest = found.get();
             Batch batch = new Batch(cheapest.getFirst().first());
             for (Archive it : cheapest) {
                 ArchiveCodec.decode(environment.snapshots().get(account, it.id()), it.id())
@@ -87,6 +92,12 @@ final class ArchiveWriter {
 
     private static List<Archive> run(List<Archive> archives, int from) {
         return archives.subList(from, from + RetentionLimits.MERGED_ARCHIVES);
+    }
+
+    /** The entries of an archive have consecutive numbers. */
+    private static boolean isOfOneLife(List<Archive> run) {
+        return run.getLast().last().value() - run.getFirst().first().value() + 1
+                == run.stream().mapToLong(Archive::count).sum();
     }
 
     private static long octets(List<Archive> archives) {

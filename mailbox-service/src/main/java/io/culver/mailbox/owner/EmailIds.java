@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -11,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Assigns email ids from blocks that this owner has reserved in the log, so that no other owner
@@ -32,6 +34,7 @@ final class EmailIds {
 
     private final Function<Request, Answer> commit;
     private final BooleanSupplier isNewAccount;
+    private final Supplier<Lives> lives;
     private final ReentrantLock lock = new ReentrantLock();
     private final Clock clock;
     private long next;
@@ -50,8 +53,15 @@ final class EmailIds {
      *
      * @param commit executes a request, and returns its answer once that is durable
      * @param isNewAccount whether the account has never reserved ids; it is often filled at once
+     * @param lives of the account, as far as they are in memory: a block may be of one that was
+     *     given up
      */
-    EmailIds(Function<Request, Answer> commit, BooleanSupplier isNewAccount, Clock clock) {
+    EmailIds(
+            Function<Request, Answer> commit,
+            BooleanSupplier isNewAccount,
+            Supplier<Lives> lives,
+            Clock clock) {
+        this.lives = lives;
         this.isNewAccount = isNewAccount;
         this.clock = clock;
         this.commit = commit;
@@ -61,7 +71,7 @@ final class EmailIds {
     EmailId take(int count) {
         lock.lock();
         try {
-            while (end - next < count || isOld(since)) {
+            while (end - next < count || isOld(since) || lives.get().skip(new EmailId(next))) {
                 takeBlock(count);
             }
             next += count;

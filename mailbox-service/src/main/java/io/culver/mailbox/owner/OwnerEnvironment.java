@@ -107,6 +107,24 @@ public record OwnerEnvironment(
                 receiver);
     }
 
+    OwnerEnvironment with(AccountLog other) {
+        return new OwnerEnvironment(
+                other,
+                snapshots,
+                retentions,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                standardQuotas,
+                largest,
+                receiver);
+    }
+
     QuotaLimits standardQuota(AccountId account) {
         return standardQuotas.apply(account);
     }

@@ -43,9 +43,9 @@ final class PastReader {
         this.checkpoints = new CheckpointReader(account, environment);
     }
 
-    /** The hash of an entry that was trimmed from the log. Absent if it is not retained. */
-    Optional<EntryHash> hashOf(ModSeq trimmed) {
-        return archived(trimmed).map(EntryHash::of);
+    /** The hash of an entry that is not after the head. Absent if it is not retained. */
+    Optional<EntryHash> hashOf(ModSeq seq) {
+        return entry(seq).map(EntryHash::of);
     }
 
     /** A single entry. Absent if it is not retained. */
@@ -123,7 +123,18 @@ final class PastReader {
                 (before, seq, entry) -> !seq.isAfter(known) || visitor.visit(before, seq, entry);
         var replay = new Replay(from, now.retained().swept(), Optional.empty(), unknown);
         replay.isOutline = isOutline;
-        ModSeq reached = run(now, replay).state.seq();
+        ModSeq reached;
+        try {
+            reached = run(now, replay).state.seq();
+        } catch (MailException failure) {
+            // The bookmark may be of a life that was given up: then no entry has its hash.
+            if (failure.error() != MailError.CORRUPTION
+                    || start.isEmpty()
+                    || !replay.state.seq().equals(from.state().seq())) {
+                throw failure;
+            }
+            return follow(known, Optional.empty(), visitor);
+        }
         return replay.needsMessages
                 ? follow(reached.isAfter(known) ? reached : known, Optional.empty(), visitor)
                 : new Bookmark(replay.state, replay.hash, isOutline);
@@ -141,25 +152,53 @@ final class PastReader {
     }
 
     private Replay run(InstalledCheckpoint now, Replay replay) {
-        for (RetainedPast.Archive it : now.retained().archives()) {
-            if (it.last().isAfter(replay.state.seq()) && !replay.isOver) {
-                replay.apply(it, entries(it));
-            }
-        }
+        applyArchives(now, replay);
         while (head.seq().isAfter(replay.state.seq()) && !replay.isOver) {
-            replay.apply(
-                    environment
-                            .log()
-                            .entries(
-                                    account,
-                                    replay.state.seq(),
-                                    CheckpointLimits.LOG_PAGE_ENTRIES));
+            applyPage(replay);
         }
         boolean isAtEnd = replay.state.seq().equals(head.seq());
         if (isAtEnd && !head.predecessor(account).equals(replay.hash)) {
             throw LogReader.broken("The archives and the log do not lead to the head");
         }
         return replay;
+    }
+
+    private void applyArchives(InstalledCheckpoint checkpoint, Replay replay) {
+        for (RetainedPast.Archive it : checkpoint.retained().archives()) {
+            if (it.last().isAfter(replay.state.seq())
+                    && head.seq().isAfter(replay.state.seq())
+                    && !replay.isOver) {
+                replay.apply(it, entries(it));
+            }
+        }
+    }
+
+    /** A long replay can be overtaken by a checkpoint, which moves the entries to its archives. */
+    private void applyPage(Replay replay) {
+        ModSeq reached = replay.state.seq();
+        List<LogEntry> page;
+        try {
+            page =
+                    environment
+                            .log()
+                            .entries(
+                                    account,
+                                    later(reached, head.floor()),
+                                    CheckpointLimits.LOG_PAGE_ENTRIES);
+        } catch (MailException failure) {
+            if (failure.error() == MailError.CORRUPTION) {
+                environment
+                        .log()
+                        .head(account)
+                        .flatMap(Head::checkpoint)
+                        .ifPresent(it -> applyArchives(checkpoints.readInstalled(it), replay));
+            }
+            if (replay.state.seq().equals(reached) && !replay.isOver) {
+                throw failure;
+            }
+            return;
+        }
+        replay.apply(page);
     }
 
     /**
@@ -201,6 +240,10 @@ final class PastReader {
                 : now.retained().archives().getFirst().first();
     }
 
+    private static ModSeq later(ModSeq one, ModSeq other) {
+        return one.isAfter(other) ? one : other;
+    }
+
     static MailException tooLongAgo() {
         return new MailException(MailError.CANNOT, "The account's past is not retained that long");
     }
@@ -234,7 +277,9 @@ final class PastReader {
 
         void apply(RetainedPast.Archive archive, List<Octets> entries) {
             long known = Math.max(0, state.seq().value() - archive.first().value() + 1);
-            for (long i = known; i < archive.count() && !isOver; i++) {
+            for (long i = known;
+                    i < archive.count() && head.seq().isAfter(state.seq()) && !isOver;
+                    i++) {
                 step(new ModSeq(archive.first().value() + i), entries.get((int) i));
             }
         }
@@ -252,7 +297,8 @@ final class PastReader {
 
         private void step(ModSeq seq, Octets stored) {
             EntryCodec.Linked linked = EntryCodec.decode(stored);
-            if (!linked.predecessor().equals(hash) || !seq.equals(state.seq().next())) {
+            if (!linked.predecessor().equals(hash)
+                    || !state.isFollowedBy(linked.entry().change(), seq)) {
                 throw LogReader.broken("An archived entry does not follow the one before it");
             }
             boolean isSwept = !seq.isAfter(swept);

@@ -8,6 +8,7 @@ import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.FollowingMark;
 import io.culver.mailbox.domain.NewContents;
+import io.culver.mailbox.domain.NewLife;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
@@ -20,6 +21,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
+import io.culver.model.EntryId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -30,6 +32,7 @@ import io.culver.model.QuotaSetting;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -56,16 +59,30 @@ public final class WholeState {
     /** A state, and the head of the log that it ends at. */
     public record Stored(Head head, AccountState state) {}
 
-    /** Reads the account, whatever its status is. Fails with {@code NO_SUCH_ACCOUNT}. */
+    /**
+     * Reads an account that is open or follows another server. Fails with {@code NO_SUCH_ACCOUNT}.
+     */
     public Stored read() {
         Head head = head();
         if (!head.isFollowing()) {
             head.requireOpen();
         }
-        CheckpointReader.Read read =
-                head.checkpoint()
-                        .map(new CheckpointReader(account, environment)::read)
-                        .orElse(CheckpointReader.Read.NOTHING);
+        return read(head, checkpoint(head));
+    }
+
+    /** The same, also if the account is deleted, frozen or held. */
+    public Stored readAny() {
+        Head head = head();
+        return read(head, checkpoint(head));
+    }
+
+    private CheckpointReader.Read checkpoint(Head head) {
+        return head.checkpoint()
+                .map(new CheckpointReader(account, environment)::read)
+                .orElse(CheckpointReader.Read.NOTHING);
+    }
+
+    private Stored read(Head head, CheckpointReader.Read read) {
         AccountState state = read.state();
         var log = new LogReader(account, environment.log());
         while (head.seq().isAfter(state.seq())) {
@@ -121,6 +138,55 @@ public final class WholeState {
                 .log()
                 .head(account)
                 .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+    }
+
+    /** Whether the log or its retained past has this entry. */
+    public boolean has(EntryId entry) {
+        Head head = head();
+        return !entry.seq().isAfter(head.seq())
+                && new PastReader(account, environment, head)
+                        .hashOf(entry.seq())
+                        .equals(Optional.of(entry.hash()));
+    }
+
+    /**
+     * Begins a new life, and keeps the log's status and its past. Fails with {@code CORRUPTION} if
+     * the account is damaged.
+     *
+     * @param given the numbers of another life, if they are known
+     * @param beforeRenewal gets the state whose mailboxes are about to get a new UIDVALIDITY
+     * @return the state from which it goes on; absent if others changed the account meanwhile
+     */
+    public Optional<AccountState> beginLife(
+            Optional<AccountState.Counters> given, Consumer<AccountState> beforeRenewal) {
+        Head head = head();
+        if (head.isFrozen()) {
+            head.requireOpen();
+        }
+        try {
+            CheckpointReader.Read read = checkpoint(head);
+            AccountState state = read(head, read).state();
+            // Until it is opened, an account has the UIDs of the server that it follows.
+            boolean renews = !FollowingMark.follows(state.annotations());
+            if (renews) {
+                beforeRenewal.accept(state);
+            }
+            Change.LifeBegun change =
+                    NewLife.of(
+                            state,
+                            given.orElse(state.counters()),
+                            renews,
+                            environment.clock().instant());
+            boolean hasBegun =
+                    new LifeInstaller(account, environment, head, read.stored())
+                            .install(state, change);
+            return hasBegun ? Optional.of(state) : Optional.empty();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION || head.isStill(head())) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     /** Whether a deleted account followed another server. A damaged one did not. */
@@ -192,7 +258,8 @@ public final class WholeState {
      */
     public void deleteOtherContents(Stored stored) {
         Roaring64Bitmap named = NewContents.of(stored.state());
-        LongStream.range(1, stored.state().nextEmail().value())
+        stored.state().lives().emailsBelow(stored.state().nextEmail().value()).stream()
+                .flatMapToLong(it -> LongStream.range(it.from(), it.to()))
                 .filter(it -> !named.contains(it))
                 .mapToObj(EmailId::new)
                 .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))

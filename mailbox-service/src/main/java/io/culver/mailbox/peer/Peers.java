@@ -2,8 +2,12 @@ package io.culver.mailbox.peer;
 
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Version;
 import io.culver.proto.dialogue.DialogueRules;
+import java.util.List;
 import java.util.Optional;
 
 /** The other nodes of the mailbox service. */
@@ -61,9 +65,47 @@ public interface Peers {
         return false;
     }
 
-    /** A ready node that is not known to read old mail from a bucket. May call other nodes. */
-    default Optional<String> withoutBucket() {
-        return Optional.empty();
+    /**
+     * What another node has reported of itself.
+     *
+     * @param version absent before 0.4, and if it does not answer
+     */
+    record Node(String name, boolean answers, Optional<Version> version, boolean readsBucket) {}
+
+    /** The other nodes that are ready, by their names. Asks those that have not answered yet. */
+    default List<Node> others() {
+        return List.of();
+    }
+
+    /** A ready node that is not known to have the capability. May call other nodes. */
+    default Optional<Node> without(Capability capability) {
+        return others().stream().filter(it -> !capability.isOf(it)).findFirst();
+    }
+
+    /**
+     * Fails with {@code CANNOT} while an earlier node lacks the capability, and with {@code
+     * UNAVAILABLE} while one does not answer.
+     *
+     * @param use what needs it, as the subject of a sentence
+     */
+    default void require(Capability capability, String use) {
+        without(capability)
+                .ifPresent(it -> {
+                    throw it.answers()
+                            ? new MailException(
+                                    MailError.CANNOT,
+                                    "%s must wait until mailbox node %s is upgraded: it runs %s"
+                                            .formatted(
+                                                    use,
+                                                    it.name(),
+                                                    it.version()
+                                                            .map(Version::number)
+                                                            .orElse("a version before 0.4")))
+                            : new MailException(
+                                    MailError.UNAVAILABLE,
+                                    "%s must wait until mailbox node %s reports its version"
+                                            .formatted(use, it.name()));
+                });
     }
 
     /** Keeps adding the other nodes' rules for dialogues to these; returns what ends that. */

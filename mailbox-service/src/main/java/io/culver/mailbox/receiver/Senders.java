@@ -4,6 +4,7 @@ import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -45,14 +46,14 @@ public final class Senders {
     }
 
     /**
-     * Begins to send.
+     * Begins to send, as soon as the store is the original.
      *
      * @param threads run each task on a thread of its own
      * @param pause throws {@link CancellationException} when sending ends
      */
-    public void start(Turns turns, Executor threads, Pause pause) {
+    public void start(Turns turns, StoreCopy copy, Executor threads, Pause pause) {
         for (int i = 0; i < count; i++) {
-            threads.execute(() -> send(turns, pause));
+            threads.execute(() -> send(turns, copy, pause));
         }
         threads.execute(() -> listing.run(pause));
     }
@@ -83,8 +84,9 @@ public final class Senders {
         return waiting.size();
     }
 
-    private void send(Turns turns, Pause pause) {
+    private void send(Turns turns, StoreCopy copy, Pause pause) {
         try {
+            copy.awaitOriginal(pause::forAbout);
             for (var next = waiting.take(); next.isPresent(); next = waiting.take()) {
                 waiting.release(next.get(), serve(next.get(), turns, pause));
             }

@@ -63,17 +63,18 @@ final class LogCut {
      * the log cannot be cut.
      */
     Result cut(Instant begun) {
-        var end = new ModSeq(Math.min(lastBeforeGap(), found.seq().value()));
-        if (found.seq().isAfter(end)
-                && rows.writtenAfter(account, end)
+        Optional<Checkpoint> checkpoint = found.checkpoint();
+        Optional<CheckpointRoot> root = checkpoint.map(this::root);
+        var gap = new ModSeq(Math.min(lastBeforeGap(), found.seq().value()));
+        ModSeq end = root.map(it -> it.counters().lives().lastUpTo(gap)).orElse(gap);
+        if (found.seq().isAfter(gap)
+                && rows.writtenAfter(account, gap)
                         .isBefore(begun.minus(BackupLimits.CASSANDRA_CLOCKS))) {
             throw damaged(
                     "The log lacks entry "
-                            + end.next().value()
+                            + gap.next().value()
                             + ", which is older than the backup");
         }
-        Optional<Checkpoint> checkpoint = found.checkpoint();
-        Optional<CheckpointRoot> root = checkpoint.map(this::root);
         List<Archive> archives = new ArrayList<>();
         while (root.isPresent() && root.get().counters().seq().isAfter(end)) {
             archives.addAll(root.get().retained().archives());
@@ -113,7 +114,9 @@ final class LogCut {
         return own.isEmpty()
                 ? new ModSeq(
                         later.stream().mapToLong(it -> it.first().value()).min().orElseThrow() - 1)
-                : own.getLast().last();
+                : new ModSeq(
+                        root.orElseThrow().counters().lives().after(own.getLast().last()).value()
+                                - 1);
     }
 
     private void replaceHead(

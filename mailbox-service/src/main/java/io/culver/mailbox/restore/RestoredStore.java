@@ -5,20 +5,25 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.move.AccountPart;
 import io.culver.mailbox.move.AccountReader;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.owner.Parallel;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -64,6 +69,8 @@ public final class RestoredStore {
     private final LoadedRows rows;
     private final Instant begun;
     private final Executor threads;
+    private final Clock clock;
+    private final RandomGenerator random;
     private final ContentDeleter contents;
     private final RestoredLabels labels;
 
@@ -73,7 +80,15 @@ public final class RestoredStore {
      * @param begun when the backup began, by Cassandra's clock
      */
     public RestoredStore(
-            Store store, AccountStore accounts, LoadedRows rows, Instant begun, Executor threads) {
+            Store store,
+            AccountStore accounts,
+            LoadedRows rows,
+            Instant begun,
+            Executor threads,
+            Clock clock,
+            RandomGenerator random) {
+        this.clock = clock;
+        this.random = random;
         this.store = store;
         this.accounts = accounts;
         this.rows = rows;
@@ -96,16 +111,23 @@ public final class RestoredStore {
         void damaged(LoginName login, String cause);
     }
 
-    /** Makes all accounts fit for use, deleted ones too. Can be repeated after a failure. */
+    /**
+     * Marks the store as a copy, and begins a new life of each account, also of deleted ones. Can
+     * be repeated after a failure.
+     */
     public void repairAll(DeletionsMeanwhile deletions, Listener out) {
         labels.markAsCopy();
+        new StoreCopy(accounts.registry(), clock).mark();
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);
         List<Deletion> deleted = new ArrayList<>();
         accounts.directory().forEachDeletion(deleted::add);
         deleted.forEach(it -> settle(it, deletions));
-        inGroups(deleted.stream().map(Deletion::entry).toList()::forEach, IGNORING);
-        inGroups(accounts.directory()::forEach, out);
+        try (AccountOwners owners = owners(new SimpleMeterRegistry())) {
+            var lives = new AccountLives(owners, store.uidls(), Peers.NONE, random);
+            inGroups(deleted.stream().map(Deletion::entry).toList()::forEach, lives, IGNORING);
+            inGroups(accounts.directory()::forEach, lives, out);
+        }
     }
 
     /** An account that was undeleted after the names were copied has neither name nor record. */
@@ -141,11 +163,13 @@ public final class RestoredStore {
                 .isPresent();
     }
 
-    private void inGroups(Consumer<Consumer<DirectoryEntry>> all, Listener out) {
+    private void inGroups(
+            Consumer<Consumer<DirectoryEntry>> all, AccountLives lives, Listener out) {
         List<DirectoryEntry> group = new ArrayList<>();
         Runnable finish =
                 () -> {
-                    Parallel.map(threads, group, this::tryRepair).forEach(it -> it.accept(out));
+                    Parallel.map(threads, group, it -> tryRepair(it, lives))
+                            .forEach(it -> it.accept(out));
                     group.clear();
                 };
         all.accept(entry -> {
@@ -157,9 +181,10 @@ public final class RestoredStore {
         finish.run();
     }
 
-    private Consumer<Listener> tryRepair(DirectoryEntry entry) {
+    private Consumer<Listener> tryRepair(DirectoryEntry entry, AccountLives lives) {
         try {
             boolean isCut = repair(entry.account());
+            var _ = lives.begin(entry.account(), Optional.empty());
             return out -> out.restored(entry.login(), isCut);
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION) {
@@ -207,30 +232,25 @@ public final class RestoredStore {
     }
 
     /**
-     * Reads one account as {@link AccountReader} does. Its mailboxes get a new UIDVALIDITY, as mail
-     * programs may know UIDs that it will assign again.
+     * Reads one account as {@link AccountReader} does. Its mailboxes get a new UIDVALIDITY, for an
+     * unpack by an earlier version, which would assign known UIDs again.
      *
      * @param damage receives each message that is damaged or missing
      */
-    public void read(
-            LoginName login,
-            Clock clock,
-            RandomGenerator random,
-            Consumer<String> damage,
-            Consumer<AccountPart> out) {
+    public void read(LoginName login, Consumer<String> damage, Consumer<AccountPart> out) {
         DirectoryEntry entry = find(login);
         AccountId account = entry.account();
         var _ = repair(account);
         store.accountLog().setStatus(account, Head.Status.MOVING, Head.Status.OPEN);
         store.accountLog().open(account); // if its deletion had just begun
         var meters = new SimpleMeterRegistry();
-        try (var owners =
-                new AccountOwners(
-                        environment(clock, random, meters), HeapShare.OF_THIS_PROCESS.heap())) {
+        try (AccountOwners owners = owners(meters)) {
             new VerifyAccount(owners, store, new DamagedContents(meters))
                     .verify(account, true, new Differences(damage));
             var op = new OpId(new UUID(random.nextLong(), random.nextLong()));
-            new AccountUidls(store.uidls(), owners).renewUidValidity(account, op);
+            AccountOwner owner = owners.owner(account);
+            new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, owner.current());
+            var _ = owner.execute(op, new Request.RenewUidValidity());
             new AccountReader(owners, store, accounts)
                     .readToTheEnd(entry, ModSeq.ZERO, Set.of(), out);
         }
@@ -248,21 +268,22 @@ public final class RestoredStore {
     }
 
     /** With a retention that never ends: the service that gets the account decides about that. */
-    private OwnerEnvironment environment(
-            Clock clock, RandomGenerator random, SimpleMeterRegistry meters) {
-        return new OwnerEnvironment(
-                store.accountLog(),
-                store.snapshots(),
-                store.retentions(),
-                contents,
-                clock,
-                random,
-                time -> LockSupport.parkNanos(time.toNanos()),
-                threads,
-                new OwnerMetrics(meters, OpenTelemetry.noop().getTracer("culver")),
-                FOR_EVER,
-                LogBounds.STANDARD,
-                QuotaLimits.NONE);
+    private AccountOwners owners(SimpleMeterRegistry meters) {
+        var environment =
+                new OwnerEnvironment(
+                        store.accountLog(),
+                        store.snapshots(),
+                        store.retentions(),
+                        contents,
+                        clock,
+                        random,
+                        time -> LockSupport.parkNanos(time.toNanos()),
+                        threads,
+                        new OwnerMetrics(meters, OpenTelemetry.noop().getTracer("culver")),
+                        FOR_EVER,
+                        LogBounds.STANDARD,
+                        QuotaLimits.NONE);
+        return new AccountOwners(environment, HeapShare.OF_THIS_PROCESS.heap());
     }
 
     private record Differences(Consumer<String> out) implements VerifyAccount.Listener {

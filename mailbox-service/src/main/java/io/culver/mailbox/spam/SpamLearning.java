@@ -7,6 +7,7 @@ import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.receiver.Senders;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPositions;
@@ -63,10 +64,16 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
      * @param background runs a task on the calling thread, after the node's more urgent work
      * @param pause throws {@link CancellationException} when the node stops
      */
-    public void start(AccountOwners owners, Executor threads, Executor background, Pause pause) {
+    public void start(
+            AccountOwners owners,
+            StoreCopy copy,
+            Executor threads,
+            Executor background,
+            Pause pause) {
         peers.onMove(senders::listSoon);
         senders.start(
                 new LessonTurns(owners, positions, sender, background, random, meters),
+                copy,
                 threads,
                 pause);
     }

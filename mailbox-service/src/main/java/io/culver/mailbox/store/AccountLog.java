@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /**
  * The log of each account. An entry's sequence number is the mod-sequence of everything that it
- * changes; the numbers ascend by one from 1. All methods but {@link #create}, {@link #head}, {@link
- * #outlinedHead}, {@link #putOutline} and {@link #delete} fail with {@code NO_SUCH_ACCOUNT} if the
- * log does not exist.
+ * changes; the numbers ascend by one from 1, except at a {@link #restart}. All methods but {@link
+ * #create}, {@link #head}, {@link #outlinedHead}, {@link #putOutline} and {@link #delete} fail with
+ * {@code NO_SUCH_ACCOUNT} if the log does not exist.
  */
 public interface AccountLog {
     /** Creates an account's log; does nothing if it exists. */
@@ -84,8 +84,8 @@ public interface AccountLog {
 
     /**
      * Replaces all entries by one, and installs a checkpoint that includes it, if the log still has
-     * the end and the status of {@code expected}. Linearizable with all other changes; can be
-     * repeated. After a failure it may have been done.
+     * the end, the checkpoint and the status of {@code expected}. Linearizable with all other
+     * changes; can be repeated. After a failure it may have been done.
      *
      * @param commit has the one entry
      * @param next of {@link Head#restarted}; its floor is not below the end of the log

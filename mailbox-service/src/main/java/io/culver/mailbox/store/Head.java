@@ -158,6 +158,11 @@ public record Head(
 
     /** Whether a restart that expects this head may replace the present one. */
     public boolean isStill(Head present) {
+        return isReachedBy(present) && checkpoint.equals(present.checkpoint);
+    }
+
+    /** Whether a restart to this head has been done, and nothing was appended since. */
+    public boolean isReachedBy(Head present) {
         return endsAtSameEntryAs(present) && status == present.status;
     }
 

@@ -1,6 +1,7 @@
 package io.culver.mailbox.undo;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
@@ -225,9 +226,11 @@ final class MessageTrails implements MailVisitor {
 
     @Override
     public void expunged(PastChange at, MailboxState mailbox, UidSet uids) {
+        // Versions before 0.4 did not record it, and their rounds had no origin.
         boolean isExpiry =
-                at.entry().origin() instanceof Origin.Unknown
-                        && DiscardedMail.kindOf(at.before(), mailbox).isPresent();
+                (at.entry().change() instanceof Change.MessagesExpunged it && it.isExpiry())
+                        || (at.entry().origin() instanceof Origin.Unknown
+                                && DiscardedMail.kindOf(at.before(), mailbox).isPresent());
         follow(
                 mailbox,
                 uids,

@@ -3,8 +3,8 @@ package io.culver.mailbox.upkeep;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
@@ -35,7 +35,7 @@ public final class MailSettings {
     private final Accounts accounts;
     private final HostedDomains domains;
     private final AccountOwners owners;
-    private final AccountUidls uidls;
+    private final AccountLives lives;
     private final AclIdentifiers identifiers;
     private final RandomGenerator random;
 
@@ -43,13 +43,13 @@ public final class MailSettings {
             Accounts accounts,
             HostedDomains domains,
             AccountOwners owners,
-            AccountUidls uidls,
+            AccountLives lives,
             AclIdentifiers identifiers,
             RandomGenerator random) {
         this.accounts = accounts;
         this.domains = domains;
         this.owners = owners;
-        this.uidls = uidls;
+        this.lives = lives;
         this.identifiers = identifiers;
         this.random = random;
     }
@@ -85,6 +85,11 @@ public final class MailSettings {
                     "The retention can be at most %d days".formatted(RETENTION_MAX.toDays()));
         }
         owners.setRetention(accounts.find(login), period);
+    }
+
+    /** The numbers that an account has reached. Fails with {@code NO_SUCH_ACCOUNT}. */
+    public AccountState.Counters numbers(AccountId account) {
+        return owners.owner(account).currentOutline().counters();
     }
 
     /** How long the past of this account is kept. */
@@ -129,7 +134,7 @@ public final class MailSettings {
      * NO_SUCH_ACCOUNT}.
      */
     public void renewUidValidity(LoginName login) {
-        uidls.renewUidValidity(accounts.find(login), newOp());
+        lives.resync(accounts.find(login));
     }
 
     private OpId newOp() {

@@ -1,6 +1,7 @@
 package io.culver.mailbox.watch;
 
 import io.culver.accounts.session.OpenSessions;
+import io.culver.model.Version;
 import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
@@ -48,30 +49,34 @@ public final class FrontEndSessions implements OpenSessions {
      * @param next the cursor for the next page, or 0
      * @param total all sessions of the front end, if it reports them
      */
-    public record Page(Watch sender, List<OpenSession> sessions, long next, Optional<Long> total) {}
+    public record Page(
+            Watch sender,
+            List<OpenSession> sessions,
+            long next,
+            Optional<Long> total,
+            Optional<Version> version) {}
 
     /**
      * A connected front end.
      *
      * @param sessions empty if it did not respond, or is of a version that does not count them
      */
-    public record FrontEnd(String name, boolean responds, Optional<Long> sessions) {}
+    public record FrontEnd(
+            String name, boolean responds, Optional<Long> sessions, Optional<Version> version) {}
 
     /** The connected front ends, by one small response of each. */
     public List<FrontEnd> frontEnds() {
         List<Watch> connected = List.copyOf(watches);
-        Map<Watch, Optional<Long>> totals = new HashMap<>();
-        var _ =
-                ask(
-                        new SessionFilter.Named("none"),
-                        page -> totals.put(page.sender(), page.total()));
+        Map<Watch, Page> last = new HashMap<>();
+        var _ = ask(new SessionFilter.Named("none"), page -> last.put(page.sender(), page));
         return connected.stream()
                 .filter(watches::contains)
                 .map(it ->
                         new FrontEnd(
                                 it.frontEnd(),
-                                totals.containsKey(it),
-                                totals.getOrDefault(it, Optional.empty())))
+                                last.containsKey(it),
+                                Optional.ofNullable(last.get(it)).flatMap(Page::total),
+                                Optional.ofNullable(last.get(it)).flatMap(Page::version)))
                 .toList();
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
@@ -11,6 +12,7 @@ import io.culver.mailbox.domain.Decision;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Messages;
+import io.culver.mailbox.domain.NewLife;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
@@ -92,7 +94,16 @@ class StoredFormatTest {
     @Test
     void entriesOfEveryKindAreDecodedAsEncoded() {
         List<Entry> entries = new ArrayList<>();
-        story(entries);
+        AccountState state = story(entries).state();
+        Entry last = entries.getLast();
+        entries.add(
+                new Entry(
+                        last.op(),
+                        last.request(),
+                        last.time(),
+                        last.actor(),
+                        last.origin(),
+                        NewLife.of(state, state.counters(), true, last.time())));
 
         Set<Class<?>> kinds = new HashSet<>();
         for (Entry entry : entries) {

@@ -8,6 +8,7 @@ import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.event.domain.EventKind;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.mailbox.limits.EventLimits;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.Secret;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
@@ -26,7 +27,7 @@ class ReceiverHealthTest {
 
     private final ManualClock clock = new ManualClock();
     private final StoredReceivers stored =
-            new StoredReceivers(MemoryAccountStore.open().registry());
+            new StoredReceivers(MemoryAccountStore.open().registry(), StoredSecrets.NONE);
     private final EventReceiver receiver =
             new EventReceiver(
                     new EventReceiver.Name("panel", Optional.empty()),
@@ -35,7 +36,8 @@ class ReceiverHealthTest {
                     Optional.empty(),
                     Secret.of("key"),
                     clock.instant(),
-                    false);
+                    false,
+                    Optional.empty());
     private final ReceiverHealth health =
             new ReceiverHealth(receiver, stored, clock, new Random(1));
 

@@ -178,6 +178,6 @@ class AdministrationLogTest {
                         .filter(method -> method.getInputType().findFieldByName("login") == null)
                         .map(MethodDescriptor::getName)
                         .toList();
-        assertEquals(List.of("AddAccounts", "ListAccounts", "BackUp"), without);
+        assertEquals(List.of("AddAccounts", "ListAccounts", "ShowLives", "BackUp"), without);
     }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.peer.Capability;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
 import io.grpc.BindableService;
@@ -125,18 +127,24 @@ class PeerSweepersTest {
     void namesANodeThatIsNotKnownToReadFromTheBucket() throws IOException {
         start("a", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
         start("b", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, true));
-        assertEquals(Optional.empty(), sweepers.withoutBucket(nodes.keySet(), Set.of("a")));
+        assertEquals(Optional.empty(), withoutBucket(nodes.keySet()));
         start("unconfigured", new SweepingGrpcService(_ -> false, (_, _) -> {}, true, false));
         start("earlier");
         start("silent").shutdownNow();
         for (String node : List.of("unconfigured", "earlier", "silent")) {
-            assertEquals(
-                    Optional.of(node), sweepers.withoutBucket(Set.of("a", "b", node), Set.of("a")));
+            assertEquals(Optional.of(node), withoutBucket(Set.of("a", "b", node)));
         }
     }
 
     @Test
     void aNodeSweepsAloneWhileNoneIsReady() {
         assertDividedBetween("a");
+    }
+
+    private Optional<String> withoutBucket(Set<String> ready) {
+        return sweepers.others(ready, Set.of("a")).stream()
+                .filter(it -> !Capability.BUCKET.isOf(it))
+                .map(Peers.Node::name)
+                .findFirst();
     }
 }

@@ -13,6 +13,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
@@ -97,7 +98,7 @@ final class ModelMail implements Neighbours {
 
     @Override
     public Survey survey(AccountId account) {
-        var survey = new Survey(new EmailId(nextEmail));
+        var survey = new Survey(new EmailId(nextEmail), Lives.FIRST);
         living.forEach((email, it) -> survey.add(email, it.blob.size(), it.saved, it.saved));
         return survey;
     }

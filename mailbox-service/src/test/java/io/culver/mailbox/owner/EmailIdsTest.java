@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import io.culver.model.ModSeq;
 import io.culver.testkit.ManualClock;
 import java.util.ArrayList;
@@ -18,7 +19,8 @@ class EmailIdsTest {
 
     private final ManualClock clock = new ManualClock();
     private final List<Integer> reservations = new ArrayList<>();
-    private final EmailIds ids = new EmailIds(this::reserve, () -> this.next == 1, clock);
+    private final EmailIds ids =
+            new EmailIds(this::reserve, () -> this.next == 1, () -> Lives.FIRST, clock);
     private long next = 1;
     private long taken;
 

@@ -22,6 +22,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -203,7 +204,14 @@ class SnapshotsTest {
                         it.lostChanges(),
                         it.layout(),
                         () -> {});
-        new RestoredStore(loaded, it.accounts(), log, begun, Runnable::run)
+        new RestoredStore(
+                        loaded,
+                        it.accounts(),
+                        log,
+                        begun,
+                        Runnable::run,
+                        Clock.systemUTC(),
+                        new Random(1))
                 .repairAll(
                         new DeletionsMeanwhile(Set.of(), List.of()),
                         new RestoredStore.Listener() {

@@ -485,6 +485,7 @@ class SweeperTest {
 
         assertEquals(
                 MailError.CANNOT,
-                assertThrows(MailException.class, () -> owner.requireStillKept(then)).error());
+                assertThrows(MailException.class, () -> owner.kept().requireContents(then))
+                        .error());
     }
 }

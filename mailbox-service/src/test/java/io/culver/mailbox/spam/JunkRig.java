@@ -1,5 +1,6 @@
 package io.culver.mailbox.spam;
 
+import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
@@ -15,6 +16,7 @@ import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
@@ -37,6 +39,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -123,7 +126,12 @@ public final class JunkRig implements AutoCloseable {
 
         Node start() {
             isStarted = true;
-            learning.start(owners, threads, Runnable::run, this::pause);
+            learning.start(
+                    owners,
+                    new StoreCopy(MemoryAccountStore.open().registry(), Clock.systemUTC()),
+                    threads,
+                    Runnable::run,
+                    this::pause);
             return this;
         }
 

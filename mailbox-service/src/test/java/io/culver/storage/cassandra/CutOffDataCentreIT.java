@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A keyspace with half of its replicas in a data centre that cannot be reached. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT) // mostly waits for its own node to start
 class CutOffDataCentreIT {
     /** The second octet of a node's address is the name of its data centre. */

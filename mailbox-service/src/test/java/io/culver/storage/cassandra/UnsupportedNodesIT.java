@@ -18,7 +18,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A Cassandra node with Paxos v1 that comes up after the others were checked. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT) // mostly waits for its own nodes to start
 class UnsupportedNodesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

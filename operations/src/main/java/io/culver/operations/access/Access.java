@@ -24,6 +24,8 @@ import io.culver.operations.api.RecordWriter;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Scoped;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.StoredFiles;
 import io.culver.operations.api.TextForms;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +81,16 @@ public final class Access {
         arguments.stream()
                 .filter(Scoped.class::isInstance)
                 .forEach(it -> ((Scoped) it).requireVisible(on));
+    }
+
+    /** Fails with {@code PERMISSION_DENIED} if an argument is the file of somebody else. */
+    public static void requireFiles(Operation<?> operation, Services on) {
+        List<Object> arguments = new ArrayList<>();
+        collect(operation, arguments);
+        arguments.stream()
+                .filter(StoredFile.class::isInstance)
+                .forEach(it ->
+                        on.get(StoredFiles.class).requireAccess(on.caller(), (StoredFile) it));
     }
 
     /** Fails if no arguments would let the caller call the operation. */

@@ -28,6 +28,7 @@ public final class AccessTopic implements Topic {
                 new OperationType(RemoveAdministrator.class),
                 new OperationType(RenewToken.class),
                 new OperationType(ShowCaller.class),
+                new OperationType(ShowAccessTrail.class),
                 new OperationType(LogIn.class),
                 new OperationType(LogOut.class));
     }
@@ -55,6 +56,9 @@ public final class AccessTopic implements Topic {
                         logins.forget(account);
                     }
                 });
+        parts.get(Accounts.class)
+                .deletion()
+                .onErase(parts.add(new AccessTrail(registry, clock))::forget);
         parts.add(new Callers(administrators, logins, store.directory()));
         parts.add(
                 new Access(

@@ -2,6 +2,8 @@ package io.culver.operations.access;
 
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.peer.Capability;
+import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
@@ -14,6 +16,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.api.WrongUsage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -39,9 +42,17 @@ public record AddAdministrator(
                         text =
                                 "Only for support: finds people, shows logins and history, restores mail, ends sessions.")
                 boolean support,
-        @Argument(option = "--read-only", text = "May change nothing.") boolean readOnly,
+        @Argument(
+                        option = "--read-only",
+                        text = "May change nothing, and sees no senders, subjects or filters.")
+                boolean readOnly,
         @Argument(option = "--expires", label = "TIME", text = "When the token and the rights end.")
-                Optional<Instant> expires)
+                Optional<Instant> expires,
+        @Argument(
+                        option = "--content",
+                        text =
+                                "With --read-only: may read what mail says, by events, filters and files.")
+                boolean content)
         implements Operation<AddAdministrator.Added> {
     /**
      * The new administrator.
@@ -51,10 +62,27 @@ public record AddAdministrator(
     public record Added(Secret token, boolean hasAccount) {}
 
     public AddAdministrator {
+        if (content && support) {
+            throw new WrongUsage("Support reads no mail: give either --support or --content");
+        }
         domains = domains.stream().distinct().toList();
         if (domains.size() > AccessLimits.DOMAINS) {
             throw new IllegalArgumentException("at most " + AccessLimits.DOMAINS + " domains");
         }
+    }
+
+    /** An administrator who has the right content only if they may make changes. */
+    public static AddAdministrator of(
+            LoginName name,
+            List<DomainName> domains,
+            boolean support,
+            boolean readOnly,
+            Optional<Instant> expires) {
+        return new AddAdministrator(name, domains, support, readOnly, expires, false);
+    }
+
+    boolean isWithoutContent() {
+        return readOnly && !support && !content;
     }
 
     @Override
@@ -64,6 +92,12 @@ public record AddAdministrator(
 
     @Override
     public Added run(Services on) {
+        if (isWithoutContent()) {
+            on.get(Peers.class)
+                    .require(
+                            Capability.TOKENS_WITHOUT_CONTENT,
+                            "A read-only administrator without --content");
+        }
         Optional<AccountId> account =
                 on.get(AccountDirectory.class).find(name).map(DirectoryEntry::account);
         return new Added(on.get(Administrators.class).add(this, account), account.isPresent());

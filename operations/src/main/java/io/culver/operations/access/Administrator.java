@@ -15,6 +15,7 @@ import java.util.Set;
  * @param id tells them from an earlier one of this name
  * @param domains empty for all
  * @param account the id of the account with which they log in to the console
+ * @param withoutContent whether they lack the right to read mail; never set before 0.4
  */
 public record Administrator(
         LoginName name,
@@ -24,7 +25,8 @@ public record Administrator(
         boolean readOnly,
         Optional<Instant> expires,
         Optional<String> account,
-        String tokenHash) {
+        String tokenHash,
+        boolean withoutContent) {
     public Administrator {
         domains = List.copyOf(domains);
     }
@@ -33,7 +35,10 @@ public record Administrator(
         Set<Right> rights =
                 EnumSet.of(Right.LOGIN, Right.TOKEN, Right.LOOKUP, Right.SESSIONS, Right.MAIL);
         if (!support) {
-            rights.addAll(Set.of(Right.ACCOUNTS, Right.CONTENT));
+            rights.add(Right.ACCOUNTS);
+        }
+        if (!support && !withoutContent) {
+            rights.add(Right.CONTENT);
         }
         if (!support && domains.isEmpty()) {
             rights.add(Right.SYSTEM);
@@ -43,6 +48,6 @@ public record Administrator(
 
     Administrator with(String otherHash, Optional<Instant> otherEnd) {
         return new Administrator(
-                name, id, domains, support, readOnly, otherEnd, account, otherHash);
+                name, id, domains, support, readOnly, otherEnd, account, otherHash, withoutContent);
     }
 }

@@ -51,7 +51,8 @@ public final class Administrators {
                         wanted.readOnly(),
                         wanted.expires(),
                         account.map(AccountId::toString),
-                        token.hash());
+                        token.hash(),
+                        wanted.isWithoutContent());
         if (!rows.add(name.value(), added)) {
             throw exists(name);
         }

@@ -66,6 +66,12 @@ public final class Callers {
         };
     }
 
+    /** Whether this is the key of the administrator: by their token, or by their account. */
+    static boolean isOf(Administrator it, String key) {
+        return key.equals(of(it).key())
+                || it.account().filter(id -> key.startsWith(USER + " " + id + " ")).isPresent();
+    }
+
     static Caller of(Administrator it) {
         return new Caller(
                 String.join(" ", ADMINISTRATOR, it.id(), it.name().value()),

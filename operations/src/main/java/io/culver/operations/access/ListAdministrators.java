@@ -29,6 +29,7 @@ public record ListAdministrators(
      * One administrator.
      *
      * @param domains empty for all
+     * @param content whether they may read what mail says
      */
     public record Listed(
             LoginName name,
@@ -36,7 +37,8 @@ public record ListAdministrators(
             boolean support,
             boolean readOnly,
             Optional<Instant> expires,
-            boolean hasAccount) {}
+            boolean hasAccount,
+            boolean content) {}
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
@@ -57,7 +59,8 @@ public record ListAdministrators(
                                         it.support(),
                                         it.readOnly(),
                                         it.expires(),
-                                        it.account().isPresent()))
+                                        it.account().isPresent(),
+                                        it.rights().contains(Right.CONTENT)))
                         .toList();
         return new Page(
                 page,
@@ -78,7 +81,7 @@ public record ListAdministrators(
                                     .map(DomainName::value)
                                     .collect(Collectors.joining(" ")),
                     it.support() ? ", support" : "",
-                    it.readOnly() ? ", read-only" : "",
+                    it.readOnly() ? ", read-only" + (it.content() ? ", reads mail" : "") : "",
                     it.expires().map(end -> ", until " + end).orElse(""));
         }
     }

@@ -7,7 +7,7 @@ import io.culver.model.Secret;
 import io.culver.operations.api.Services;
 import java.util.Optional;
 
-/** Keeps somebody who finds an open browser from changing the user's password or second factor. */
+/** Keeps somebody who finds an open browser from getting lasting access to the account. */
 public final class OwnPassword {
     public static final String HELP =
             "For the caller's own account: its password, followed by a one-time code if it has codes.";

@@ -1,5 +1,7 @@
 package io.culver.operations.access;
 
+import io.culver.mailbox.event.Receivers;
+import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -10,31 +12,64 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.event.ListReceivers;
+import java.util.List;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "administrator remove",
         right = Right.SYSTEM,
+        takesLong = true,
         text = "Removes an administrator. Their token ends at once; an account of this name stays.")
 public record RemoveAdministrator(
-        @Argument(label = "NAME", text = "The administrator's name.") LoginName name)
-        implements Operation<Operation.Done> {
+        @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
+        @Argument(
+                        option = "--with-receivers",
+                        text = "Also removes the receivers of events that they have added.")
+                boolean withReceivers)
+        implements Operation<RemoveAdministrator.Removed> {
+    /** The receivers that they had added: removed too, or else left. */
+    public record Removed(List<ListReceivers.Listed> receivers) {}
+
     @Override
     public Audit audit() {
         return Audit.of("remove-administrator").withAccount(name);
     }
 
     @Override
-    public Done run(Services on) {
-        if (!on.get(Administrators.class).remove(name)) {
-            throw new MailException(
-                    MailError.NO_SUCH_ACCOUNT, "no administrator has the name " + name);
+    public Removed run(Services on) {
+        Administrators administrators = on.get(Administrators.class);
+        Administrator found =
+                administrators
+                        .find(name)
+                        .orElseThrow(() ->
+                                new MailException(
+                                        MailError.NO_SUCH_ACCOUNT,
+                                        "no administrator has the name " + name));
+        Receivers receivers = on.get(Receivers.class);
+        List<EventReceiver> own =
+                receivers.all().stream()
+                        .filter(it ->
+                                it.owner().filter(by -> Callers.isOf(found, by.key())).isPresent())
+                        .toList();
+        if (withReceivers) {
+            own.forEach(it -> receivers.remove(it.name()));
         }
-        return new Done();
+        var _ = administrators.remove(name);
+        return new Removed(own.stream().map(ListReceivers.Listed::of).toList());
     }
 
     @Override
-    public void print(Done done, Output out) {
+    public void print(Removed removed, Output out) {
         out.line("administrator %s removed", name);
+        for (ListReceivers.Listed it : removed.receivers()) {
+            String receiver =
+                    it.name() + it.domain().map(domain -> " --domain " + domain).orElse("");
+            out.line(
+                    withReceivers
+                            ? "receiver %s removed"
+                            : "their receiver still gets events; to end that: culver receiver remove %s",
+                    receiver);
+        }
     }
 }

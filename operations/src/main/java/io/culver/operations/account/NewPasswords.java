@@ -2,11 +2,13 @@ package io.culver.operations.account;
 
 import io.culver.accounts.password.HashSchemes;
 import io.culver.accounts.password.Passwords;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount;
 import io.culver.operations.access.Access;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Services;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,7 +36,8 @@ final class NewPasswords implements FileRun.Step {
     public void take(long line, NewAccount account) {
         LoginName login = account.login();
         on.get(Access.class).requireAccount(on.caller(), login, true);
-        if (on.caller().owns(on.accounts().find(login))) {
+        AccountId id = on.accounts().find(login);
+        if (on.caller().owns(id)) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "your own password cannot be set by a file");
         }
@@ -43,6 +46,7 @@ final class NewPasswords implements FileRun.Step {
         } else {
             on.accounts().setPassword(login, account.credential());
             log(login, "");
+            AccessTrail.record(on, id, AccessTrail.Kind.PASSWORD_CHANGED);
         }
         changed.incrementAndGet();
     }

@@ -1,5 +1,6 @@
 package io.culver.operations.account;
 
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -29,7 +30,8 @@ import java.util.function.Consumer;
         reportsProgress = true,
         text = {
             "Makes mail programs load all mail of accounts anew, after a backup was restored.",
-            "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates."
+            "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates.",
+            "With --all, it also declares a restored backup the original: receivers, spam filter and waiting tasks go on."
         })
 public record ResyncAccount(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
@@ -97,6 +99,9 @@ public record ResyncAccount(
                                             skipped.get(),
                                             List.of()));
                         });
+        if (on.caller().rights().contains(Right.SYSTEM)) {
+            on.get(StoreCopy.class).declareOriginal();
+        }
         return new Resynced(resynced.get(), Optional.empty(), skipped.get(), named);
     }
 

@@ -3,6 +3,7 @@ package io.culver.operations.account;
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -37,6 +38,12 @@ public record SetActsForOthers(
         } else {
             on.get(ActingUsers.class).remove(id);
         }
+        AccessTrail.record(
+                on,
+                id,
+                setting == Switch.ON
+                        ? AccessTrail.Kind.ACTS_FOR_OTHERS_ON
+                        : AccessTrail.Kind.ACTS_FOR_OTHERS_OFF);
         return new Done();
     }
 

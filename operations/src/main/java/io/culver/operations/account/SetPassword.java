@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.AsksForPassword;
@@ -130,6 +131,8 @@ public record SetPassword(
                 requirePresentPassword(entry, on);
             }
             on.accounts().setPassword(entry.login(), Selection.credential(password, hash, none));
+            AccessTrail.record(on, entry.account(), AccessTrail.Kind.PASSWORD_CHANGED);
+
             return new Changed(1, Optional.empty());
         }
         if (!on.caller().rights().contains(Right.ACCOUNTS)) {
@@ -164,6 +167,7 @@ public record SetPassword(
         if (password.isEmpty()) {
             throw new MailException(MailError.INVALID, "arguments.password: missing");
         }
+        on.find(PasswordRules.class).orElse(PasswordRules.STANDARD).check(password.get(), entry);
         OwnPassword.check(on, entry, presentPassword);
     }
 

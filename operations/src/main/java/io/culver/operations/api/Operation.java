@@ -25,6 +25,9 @@ public interface Operation<R extends Record> {
         return run(on);
     }
 
+    /** Refuses before a task is queued, as far as that is cheap. {@link #run} checks again. */
+    default void checkEarly(Services on) {}
+
     /** Whether this call is long work. An operation whose previews are quick overrides it. */
     default boolean isTask() {
         return OperationType.of(this).description().task();

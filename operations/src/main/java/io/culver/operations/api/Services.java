@@ -54,8 +54,13 @@ public final class Services {
 
     /** Does work whose changes show the caller in the history of their accounts. */
     public <T> T onBehalf(Supplier<T> work) {
-        boolean isUser = caller.name().isPresent() && !caller.isAdministrator();
-        return CallOrigin.during(new Origin.Operator(caller.name(), isUser), work);
+        return CallOrigin.during(origin(), work);
+    }
+
+    /** The caller as the history of an account records them. */
+    public Origin origin() {
+        return new Origin.Operator(
+                caller.name(), caller.name().isPresent() && !caller.isAdministrator());
     }
 
     public Accounts accounts() {

@@ -3,7 +3,7 @@ package io.culver.operations.api;
 import java.util.regex.Pattern;
 
 /**
- * A file in {@link StoredFiles}, by its key. The key is random, and the only way to the file. On
+ * A file in {@link StoredFiles}, by its key. The key is random, and is needed to read the file. On
  * the command line, an argument of this type is a path; over HTTP, the body of the request.
  */
 public record StoredFile(String value) implements TextValue {

@@ -1,7 +1,9 @@
 package io.culver.operations.api;
 
+import io.culver.model.DomainName;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Set;
 
 /** Files that operations read or write. Every node reaches them, for two days. */
 public interface StoredFiles {
@@ -30,7 +32,19 @@ public interface StoredFiles {
     }
 
     /** Fails with {@code LIMIT} or {@code TOO_BIG}, also later, if the caller has too much. */
-    Writer create(Caller owner, String name);
+    default Writer create(Caller owner, String name) {
+        return create(owner, name, owner.domains());
+    }
+
+    /**
+     * The same for a file that others than its owner may use.
+     *
+     * @param domains an administrator needs all of them; if there is none, the right system
+     */
+    Writer create(Caller owner, String name, Set<DomainName> domains);
+
+    /** Fails with {@code PERMISSION_DENIED} if the file exists, and is not for this caller. */
+    void requireAccess(Caller caller, StoredFile file);
 
     /** Fails with {@code INVALID} if there is no such file. */
     Entry describe(StoredFile file);

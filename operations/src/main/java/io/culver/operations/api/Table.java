@@ -1,6 +1,7 @@
 package io.culver.operations.api;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Records as JSON in a section of the {@link Registry}. Their fields are a stored format. */
@@ -21,11 +23,25 @@ public final class Table<T extends Record> {
     private final Registry registry;
     private final String section;
     private final Class<T> type;
+    private final StoredSecrets secrets;
+    private final Predicate<T> hasSecret;
 
     /**
      * @param type a public record whose fields have the types that results can have
      */
     public Table(Registry registry, String section, Class<T> type) {
+        this(registry, section, type, StoredSecrets.NONE, _ -> false);
+    }
+
+    /** A table whose rows are sealed if they have a secret. */
+    public Table(
+            Registry registry,
+            String section,
+            Class<T> type,
+            StoredSecrets secrets,
+            Predicate<T> hasSecret) {
+        this.secrets = secrets;
+        this.hasSecret = hasSecret;
         this.registry = registry;
         this.section = section;
         this.type = type;
@@ -55,7 +71,7 @@ public final class Table<T extends Record> {
 
     /** Returns false, and changes nothing, if a row has this name. */
     public boolean add(String name, T value) {
-        return registry.add(new Registry.Row(section, name, write(value)));
+        return registry.add(new Registry.Row(section, name, write(name, value)));
     }
 
     /** Succeeds if there is no such row. */
@@ -86,15 +102,16 @@ public final class Table<T extends Record> {
         }
         return next.isEmpty()
                 ? registry.delete(row.get())
-                : registry.replace(row.get(), write(next.get()));
+                : registry.replace(row.get(), write(name, next.get()));
     }
 
     private T read(Registry.Row row) {
         return RecordJson.readResult(
-                type, new String(row.value().toArray(), StandardCharsets.UTF_8));
+                type, new String(secrets.open(row).toArray(), StandardCharsets.UTF_8));
     }
 
-    private static Octets write(Record value) {
-        return Octets.wrap(RecordJson.write(value).getBytes(StandardCharsets.UTF_8));
+    private Octets write(String name, T value) {
+        Octets json = Octets.wrap(RecordJson.write(value).getBytes(StandardCharsets.UTF_8));
+        return hasSecret.test(value) ? secrets.seal(section, name, json) : json;
     }
 }

@@ -3,6 +3,7 @@ package io.culver.operations.cluster;
 import io.culver.model.Version;
 import io.culver.operations.task.OpenTasks;
 import io.culver.storage.StoreLayout;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param bucket absent if none is configured
  * @param tasks absent if the store does not respond
  * @param version that of the node which has made this report; absent before 0.4
+ * @param copySince when this store was restored from a backup, until it is declared the original
  */
 public record ClusterState(
         boolean oneProcess,
@@ -23,7 +25,8 @@ public record ClusterState(
         StoreState store,
         Optional<BucketState> bucket,
         Optional<OpenTasks> tasks,
-        Optional<Version> version) {
+        Optional<Version> version,
+        Optional<Instant> copySince) {
     public enum Readiness {
         READY,
         JOINING,
@@ -36,17 +39,24 @@ public record ClusterState(
      *
      * @param weight from 0 to 100: its share of the accounts, compared with a node that is ready
      * @param answering whether it has made this report
+     * @param version absent before 0.4, and if it does not respond
      */
-    public record MailboxNode(String name, Readiness state, int weight, boolean answering) {}
+    public record MailboxNode(
+            String name,
+            Readiness state,
+            int weight,
+            boolean answering,
+            Optional<Version> version) {}
 
-    public record SearchNode(String name, boolean ready) {}
+    public record SearchNode(String name, boolean ready, Optional<Version> version) {}
 
     /**
      * A connected front end.
      *
      * @param sessions logins by IMAP, POP3 and ManageSieve; absent if it does not count them
      */
-    public record FrontEnd(String name, boolean responds, Optional<Long> sessions) {}
+    public record FrontEnd(
+            String name, boolean responds, Optional<Long> sessions, Optional<Version> version) {}
 
     /**
      * The store.

@@ -1,7 +1,10 @@
 package io.culver.operations.cluster;
 
 import io.culver.mailbox.grpc.PeerNodes;
+import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.objects.ObjectCommands;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.watch.Watches;
 import io.culver.model.MailException;
@@ -15,16 +18,20 @@ import io.culver.operations.api.Services;
 import io.culver.operations.api.Surroundings;
 import io.culver.operations.api.TextForms;
 import io.culver.operations.task.OpenTasks;
+import io.culver.proto.routing.Nodes;
 import io.culver.proto.routing.Ring;
 import io.culver.proto.routing.Weight;
 import io.culver.storage.StoreLayout;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
-/** Asks each front end for one number, and the store for one row. The node knows the rest. */
+/** Asks each front end and search node once, and the store for one row. The node knows the rest. */
 @Description(
         name = "cluster status",
         right = Right.SYSTEM,
@@ -54,25 +61,35 @@ public record ShowCluster() implements Operation<ClusterState> {
                                                 THIS_PROCESS,
                                                 ClusterState.Readiness.READY,
                                                 Weight.FULL.percent(),
-                                                true))),
+                                                true,
+                                                Optional.of(Version.OWN)))),
                 isOne
-                        ? List.of(new ClusterState.SearchNode(THIS_PROCESS, true))
-                        : searchNodes(process.search().ring()),
+                        ? List.of(
+                                new ClusterState.SearchNode(
+                                        THIS_PROCESS, true, Optional.of(Version.OWN)))
+                        : searchNodes(process.search()),
                 on.get(Watches.class).sessions().frontEnds().stream()
                         .map(it ->
-                                new ClusterState.FrontEnd(it.name(), it.responds(), it.sessions()))
+                                new ClusterState.FrontEnd(
+                                        it.name(), it.responds(), it.sessions(), it.version()))
                         .sorted(Comparator.comparing(ClusterState.FrontEnd::name))
                         .toList(),
                 store(on.get(Store.class).layout().get(), tasks.isPresent()),
                 on.find(ObjectCommands.class)
                         .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())),
                 tasks,
-                on.find(Version.class));
+                Optional.of(Version.OWN),
+                tasks.flatMap(_ -> on.get(StoreCopy.class).since()));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Services on) {
         Map<String, Weight> weights = ring.routes().weights();
         Optional<String> own = on.find(PeerNodes.class).flatMap(PeerNodes::ownName);
+        Map<String, Version> versions = new HashMap<>();
+        on.get(Peers.class)
+                .others()
+                .forEach(node -> node.version().ifPresent(it -> versions.put(node.name(), it)));
+        own.ifPresent(it -> versions.put(it, Version.OWN));
         return ring.all().stream()
                 .sorted()
                 .map(name -> {
@@ -81,7 +98,8 @@ public record ShowCluster() implements Operation<ClusterState> {
                             name,
                             weight.map(ShowCluster::state).orElse(ClusterState.Readiness.DOWN),
                             weight.map(Weight::percent).orElse(0),
-                            own.equals(Optional.of(name)));
+                            own.equals(Optional.of(name)),
+                            Optional.ofNullable(versions.get(name)));
                 })
                 .toList();
     }
@@ -93,11 +111,18 @@ public record ShowCluster() implements Operation<ClusterState> {
         return weight.isJoining() ? ClusterState.Readiness.JOINING : ClusterState.Readiness.READY;
     }
 
-    private static List<ClusterState.SearchNode> searchNodes(Ring ring) {
-        Set<String> ready = ring.ready();
-        return ring.all().stream()
+    private static List<ClusterState.SearchNode> searchNodes(Nodes nodes) {
+        Set<String> ready = nodes.ring().ready();
+        return nodes.ring().all().stream()
                 .sorted()
-                .map(it -> new ClusterState.SearchNode(it, ready.contains(it)))
+                .map(it ->
+                        new ClusterState.SearchNode(
+                                it,
+                                ready.contains(it),
+                                Optional.of(it)
+                                        .filter(ready::contains)
+                                        .map(nodes::at)
+                                        .flatMap(SearchServiceClient::version)))
                 .toList();
     }
 
@@ -156,6 +181,33 @@ public record ShowCluster() implements Operation<ClusterState> {
         state.tasks()
                 .ifPresent(it ->
                         out.line("tasks: %d running, %d waiting", it.running(), it.waiting()));
+        printVersions(state, out);
+        state.copySince()
+                .ifPresent(it ->
+                        out.line(
+                                "copy of a backup since %s: %s",
+                                it.truncatedTo(ChronoUnit.SECONDS), StoreCopy.CONSEQUENCE));
+    }
+
+    /** In lines of their own, as programs read the others. */
+    private static void printVersions(ClusterState state, Output out) {
         state.version().ifPresent(it -> out.line("version of this node: %s", it));
+        if (state.oneProcess() || state.version().isEmpty()) {
+            return;
+        }
+        BiConsumer<String, Optional<Version>> line =
+                (process, version) ->
+                        out.line(
+                                "version of %s: %s",
+                                process, version.map(Version::toString).orElse("before 0.4"));
+        state.mailboxNodes().stream()
+                .filter(it -> !it.answering() && it.state() != ClusterState.Readiness.DOWN)
+                .forEach(it -> line.accept("mailbox node " + it.name(), it.version()));
+        state.searchNodes().stream()
+                .filter(ClusterState.SearchNode::ready)
+                .forEach(it -> line.accept("search node " + it.name(), it.version()));
+        state.frontEnds().stream()
+                .filter(ClusterState.FrontEnd::responds)
+                .forEach(it -> line.accept("front end " + it.name(), it.version()));
     }
 }

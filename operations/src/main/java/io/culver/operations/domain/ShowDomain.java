@@ -2,6 +2,8 @@ package io.culver.operations.domain;
 
 import io.culver.accounts.domain.Ledger;
 import io.culver.accounts.domains.HostedDomains;
+import io.culver.mailbox.event.Receivers;
+import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.operations.access.Administrator;
@@ -14,6 +16,7 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Reads all administrators, but no account. */
@@ -29,8 +32,9 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
      * A domain and who looks after it.
      *
      * @param administrators those who have the domain by its name
+     * @param receivers of its events
      */
-    public record Shown(Domain domain, List<LoginName> administrators) {}
+    public record Shown(Domain domain, List<LoginName> administrators, List<String> receivers) {}
 
     @Override
     public Audit audit() {
@@ -43,7 +47,13 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
                 on.get(HostedDomains.class).find(domain).orElseThrow(HostedDomains::unknown);
         return new Shown(
                 Domain.of(domain, ledger, on),
-                on.get(Administrators.class).of(domain).stream().map(Administrator::name).toList());
+                on.get(Administrators.class).of(domain).stream().map(Administrator::name).toList(),
+                on
+                        .get(Receivers.class)
+                        .names(it -> it.name().domain().equals(Optional.of(domain)))
+                        .stream()
+                        .map(EventReceiver.Name::value)
+                        .toList());
     }
 
     @Override
@@ -54,5 +64,8 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
                 shown.administrators().stream()
                         .map(LoginName::value)
                         .collect(Collectors.joining(" ")));
+        if (!shown.receivers().isEmpty()) {
+            out.line("receivers: %s", String.join(" ", shown.receivers()));
+        }
     }
 }

@@ -68,7 +68,13 @@ public record AddReceiver(
                         : Set.copyOf(kinds);
         EventReceiver added =
                 on.get(Receivers.class)
-                        .add(name.in(domain), wanted, address.map(ReceiverAddress::uri));
+                        .add(
+                                name.in(domain),
+                                wanted,
+                                address.map(ReceiverAddress::uri),
+                                on.caller()
+                                        .name()
+                                        .map(it -> new EventReceiver.Owner(on.caller().key(), it)));
         return new Added(address.map(_ -> SignedCall.secret(added.key())));
     }
 

@@ -6,6 +6,7 @@ import io.culver.mailbox.event.EventPage;
 import io.culver.mailbox.event.EventSource;
 import io.culver.mailbox.event.Receivers;
 import io.culver.mailbox.event.domain.EventKind;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -90,6 +91,18 @@ public record ListEvents(
         }
         Optional<AccountEvent> lost =
                 page.events().stream().filter(it -> it.kind() == EventKind.LOST).findFirst();
+        if (lost.isPresent()
+                && !alarms
+                && on.get(AccountOwners.class)
+                        .owner(entry.account())
+                        .currentOutline()
+                        .lives()
+                        .skip(from.known())) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "arguments.since: the account was restored to an earlier state, so read it anew; the events since number %d can be listed"
+                            .formatted(lost.get().number()));
+        }
         if (lost.isPresent() && (since.isPresent() || after.isPresent())) {
             throw new MailException(
                     MailError.CANNOT,

@@ -4,6 +4,7 @@ import io.culver.mailbox.event.Receivers;
 import io.culver.mailbox.event.domain.EventKind;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
 import io.culver.operations.api.Operation;
@@ -29,6 +30,7 @@ public record ListReceivers() implements Operation<ListReceivers.All> {
      *
      * @param domain absent for all
      * @param removing whether its removal has begun
+     * @param addedBy absent for the operator, and before 0.4
      */
     public record Listed(
             ReceiverName name,
@@ -36,24 +38,27 @@ public record ListReceivers() implements Operation<ListReceivers.All> {
             List<EventKind> kinds,
             Optional<String> address,
             Instant added,
-            boolean removing) {
-        static Listed of(EventReceiver it) {
+            boolean removing,
+            Optional<LoginName> addedBy) {
+        public static Listed of(EventReceiver it) {
             return new Listed(
                     new ReceiverName(it.name().value()),
                     it.name().domain(),
                     it.kinds().stream().sorted().toList(),
                     it.address().map(Object::toString),
                     it.added(),
-                    it.isRemoved());
+                    it.isRemoved(),
+                    it.owner().map(EventReceiver.Owner::name));
         }
 
         void print(Output out) {
             out.line(
-                    "%s  %s  %s  %s%s",
+                    "%s  %s  %s  %s%s%s",
                     name,
                     domain.map(DomainName::value).orElse("all domains"),
                     kinds.stream().map(TextForms::format).collect(Collectors.joining(",")),
                     address.orElse("no address"),
+                    addedBy.map(it -> "  added by " + it).orElse(""),
                     removing ? "  (half removed: run receiver remove again)" : "");
         }
     }

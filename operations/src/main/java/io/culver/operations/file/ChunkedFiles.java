@@ -4,10 +4,12 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.model.BlobId;
+import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.operations.api.Caller;
+import io.culver.operations.api.Right;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.StoredFiles;
 import io.culver.operations.api.Table;
@@ -23,6 +25,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -39,9 +42,15 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
      *
      * @param chunks more than this many do not exist
      * @param size absent while the file is written
+     * @param domains as in {@link StoredFiles#create(Caller, String, Set)}
      */
     public record Row(
-            String owner, String name, int chunks, Optional<Long> size, Instant expires) {}
+            String owner,
+            String name,
+            int chunks,
+            Optional<Long> size,
+            Instant expires,
+            List<DomainName> domains) {}
 
     private final Table<Row> rows;
     private final BlobStore blobs;
@@ -58,7 +67,7 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
     }
 
     @Override
-    public Writer create(Caller owner, String name) {
+    public Writer create(Caller owner, String name, Set<DomainName> domains) {
         List<Row> own =
                 rows.all().stream()
                         .map(Map.Entry::getValue)
@@ -77,7 +86,24 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
                 cipher,
                 owner.key(),
                 LogText.of(name, FileLimits.NAME_LENGTH),
+                List.copyOf(domains),
                 FileLimits.OCTETS - used);
+    }
+
+    @Override
+    public void requireAccess(Caller caller, StoredFile file) {
+        if (rows.find(new FileCipher(file).name()).filter(it -> !isFor(caller, it)).isPresent()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "the file belongs to somebody else");
+        }
+    }
+
+    private static boolean isFor(Caller caller, Row row) {
+        boolean hasDomains =
+                !row.domains().isEmpty() && row.domains().stream().allMatch(caller::has);
+        return row.owner().equals(caller.key())
+                || (caller.rights().contains(Right.CONTENT)
+                        && (hasDomains || caller.rights().contains(Right.SYSTEM)));
     }
 
     @Override
@@ -163,13 +189,16 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
         private final FileCipher cipher;
         private final String owner;
         private final String name;
+        private final List<DomainName> domains;
         private final long room;
         private final ByteBuffer chunk = ByteBuffer.allocate(FileLimits.CHUNK_OCTETS);
         private int chunks;
         private long size;
         private boolean isOver;
 
-        ChunkWriter(FileCipher cipher, String owner, String name, long room) {
+        ChunkWriter(
+                FileCipher cipher, String owner, String name, List<DomainName> domains, long room) {
+            this.domains = domains;
             this.cipher = cipher;
             this.owner = owner;
             this.name = name;
@@ -204,7 +233,14 @@ public final class ChunkedFiles implements StoredFiles, AutoCloseable {
         }
 
         private void record(int count, Optional<Long> octets) {
-            var row = new Row(owner, name, count, octets, clock.instant().plus(FileLimits.AGE));
+            var row =
+                    new Row(
+                            owner,
+                            name,
+                            count,
+                            octets,
+                            clock.instant().plus(FileLimits.AGE),
+                            domains);
             var _ = rows.update(cipher.name(), _ -> Optional.of(row));
         }
 

@@ -29,7 +29,9 @@ public record DeleteFile(@Argument(label = "KEY", text = "The file's key.") Stri
 
     @Override
     public Done run(Services on) {
-        on.get(StoredFiles.class).delete(new StoredFile(file));
+        StoredFiles files = on.get(StoredFiles.class);
+        files.requireAccess(on.caller(), new StoredFile(file));
+        files.delete(new StoredFile(file));
         return new Done();
     }
 

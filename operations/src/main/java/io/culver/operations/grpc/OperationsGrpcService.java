@@ -161,6 +161,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
             Consumer<RunResponse> out) {
         call.name(operation.audit());
         access.check(operation, on);
+        Access.requireFiles(operation, on);
         if (request.getAsTask() && operation.isTask()) {
             return RunResponse.newBuilder()
                     .setTask(on.get(TaskStarter.class).start(operation, on))
@@ -200,14 +201,16 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     public void download(DownloadRequest request, StreamObserver<DownloadResponse> responses) {
         AuditedCall call = CALL.get();
         call.name(Audit.of("download-file"));
-        var _ = call.step(() -> Access.requireFiles(call.authenticate(), false));
-        streaming.answer(responses, out -> call.end(call.step(() -> send(request.getFile(), out))));
+        Caller caller = call.step(() -> Access.requireFiles(call.authenticate(), false));
+        streaming.answer(
+                responses, out -> call.end(call.step(() -> send(request.getFile(), caller, out))));
     }
 
     /** Returns the empty reason of a success. */
-    private String send(String key, Consumer<DownloadResponse> out) {
+    private String send(String key, Caller caller, Consumer<DownloadResponse> out) {
         StoredFiles files = services.get(StoredFiles.class);
         try {
+            files.requireAccess(caller, new StoredFile(key));
             StoredFiles.Entry entry = files.describe(new StoredFile(key));
             out.accept(
                     DownloadResponse.newBuilder()

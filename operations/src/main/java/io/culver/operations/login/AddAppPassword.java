@@ -1,10 +1,13 @@
 package io.culver.operations.login;
 
 import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
+import io.culver.operations.access.AccessTrail;
+import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -40,7 +43,8 @@ public record AddAppPassword(
         @Argument(option = "--no-send", text = "Refuses it for sending through the MTA.")
                 boolean noSend,
         @Argument(option = "--send-only", text = "Accepts it only for sending through the MTA.")
-                boolean sendOnly)
+                boolean sendOnly,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<AddAppPassword.Added> {
 
     /** The new password. */
@@ -56,7 +60,8 @@ public record AddAppPassword(
                         .networks();
     }
 
-    public static AddAppPassword of(LoginName account, AppPassword.Terms terms) {
+    public static AddAppPassword of(
+            LoginName account, AppPassword.Terms terms, Optional<Secret> presentPassword) {
         return new AddAppPassword(
                 account,
                 terms.name(),
@@ -64,7 +69,8 @@ public record AddAppPassword(
                 terms.networks(),
                 terms.isReadOnly(),
                 terms.access() == AppPassword.Access.NO_SEND,
-                terms.access() == AppPassword.Access.SEND_ONLY);
+                terms.access() == AppPassword.Access.SEND_ONLY,
+                presentPassword);
     }
 
     @Override
@@ -78,7 +84,11 @@ public record AddAppPassword(
         var terms =
                 new AppPassword.Terms(
                         name, expires, networks, AppPassword.Access.of(readOnly, noSend, sendOnly));
-        return new Added(on.get(AppPasswords.class).add(on.accounts().find(account), terms));
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        OwnPassword.require(on, entry, presentPassword);
+        var added = new Added(on.get(AppPasswords.class).add(entry.account(), terms));
+        AccessTrail.record(on, entry.account(), AccessTrail.Kind.APP_PASSWORD_ADDED, name);
+        return added;
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
@@ -45,6 +46,7 @@ public record ConfirmSecondFactor(
                         OneTimeCode.parseSeed(seed.value()),
                         code.replace(" ", ""),
                         () -> OwnPassword.require(on, entry, presentPassword));
+        AccessTrail.record(on, entry.account(), AccessTrail.Kind.SECOND_FACTOR_ON);
         return new Done();
     }
 

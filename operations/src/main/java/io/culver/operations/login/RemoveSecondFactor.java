@@ -4,6 +4,7 @@ import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
@@ -37,6 +38,7 @@ public record RemoveSecondFactor(
         if (factors.kind(entry.account()) != SecondFactors.Kind.NONE) {
             OwnPassword.require(on, entry, presentPassword);
             factors.remove(entry.account());
+            AccessTrail.record(on, entry.account(), AccessTrail.Kind.SECOND_FACTOR_OFF);
         }
         return new Done();
     }

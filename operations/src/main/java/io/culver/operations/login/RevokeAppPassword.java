@@ -1,7 +1,9 @@
 package io.culver.operations.login;
 
 import io.culver.accounts.credential.AppPasswords;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -28,7 +30,10 @@ public record RevokeAppPassword(
 
     @Override
     public Done run(Services on) {
-        on.get(AppPasswords.class).revoke(on.accounts().find(account), name);
+        AccountId id = on.accounts().find(account);
+        on.get(AppPasswords.class).revoke(id, name);
+        AccessTrail.record(on, id, AccessTrail.Kind.APP_PASSWORD_REVOKED, name);
+
         return new Done();
     }
 

@@ -7,6 +7,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.account.Switch;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
@@ -53,18 +54,25 @@ public record SetSecondFactor(
                     "your own second factor needs your password: use second-factor confirm or remove");
         }
         SecondFactors factors = on.get(SecondFactors.class);
+        Optional<Secret> uri = Optional.empty();
         if (state == Switch.OFF) {
             factors.remove(id);
         } else if (codes) {
-            return new Result(
+            uri =
                     Optional.of(
                             Secret.of(
                                     OneTimeCode.uri(account, factors.requireWithCodes(id))
-                                            .toString())));
+                                            .toString()));
         } else {
             factors.require(id);
         }
-        return new Result(Optional.empty());
+        AccessTrail.record(
+                on,
+                id,
+                state == Switch.ON
+                        ? AccessTrail.Kind.SECOND_FACTOR_ON
+                        : AccessTrail.Kind.SECOND_FACTOR_OFF);
+        return new Result(uri);
     }
 
     @Override

@@ -11,6 +11,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.RightsChange;
+import io.culver.model.Secret;
+import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -18,6 +20,7 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import java.util.Optional;
 
 /**
  * Fails with {@code NO_SUCH_MAILBOX}, {@code NO_SUCH_ACCOUNT} or {@code LIMIT}; {@code CANNOT} for
@@ -44,7 +47,8 @@ public record ShareMailbox(
                                 "Letters of RFC 4314, such as lrs to read, or lrswite to"
                                         + " write, too. They replace those that the user has;"
                                         + " \"\" takes all.")
-                RightLetters rights)
+                RightLetters rights,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<Operation.Done> {
 
     @Override
@@ -65,6 +69,9 @@ public record ShareMailbox(
             } else {
                 requireAllowedToUsers(identifier, identifiers.groups(), mailboxes.account());
             }
+        }
+        if (!with.isNegative() && !rights.rights().isEmpty()) {
+            OwnPassword.require(on, on.accounts().names().entry(account), presentPassword);
         }
         var request =
                 new Request.SetAcl(

@@ -72,7 +72,8 @@ public record ComparePast(
                                         .toList(),
                                 on.get(AccountOwners.class)
                                         .owner(id)
-                                        .keptSince()
+                                        .kept()
+                                        .since()
                                         .truncatedTo(ChronoUnit.SECONDS)
                                         .plusSeconds(1)));
     }

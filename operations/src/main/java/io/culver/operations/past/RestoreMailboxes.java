@@ -1,6 +1,7 @@
 package io.culver.operations.past;
 
 import io.culver.mailbox.history.RestoreMail;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
@@ -47,6 +48,11 @@ public record RestoreMailboxes(
     @Override
     public Audit audit() {
         return Audit.of(preview ? "preview-restore" : "restore-mailboxes").withAccount(account);
+    }
+
+    @Override
+    public void checkEarly(Services on) {
+        on.get(AccountOwners.class).owner(on.accounts().find(account)).kept().require(at);
     }
 
     @Override

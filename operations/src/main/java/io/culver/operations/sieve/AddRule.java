@@ -4,6 +4,9 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Secret;
+import io.culver.operations.access.AccessTrail;
+import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -46,7 +49,8 @@ public record AddRule(
                         option = "--forward",
                         label = "ADDRESS",
                         text = "Sends a copy there. Needs culver.lmtp.relay.")
-                Optional<String> forward)
+                Optional<String> forward,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<AddRule.Added> {
 
     /** The id of the new rule. */
@@ -66,6 +70,9 @@ public record AddRule(
             throw new MailException(
                     MailError.CANNOT, "this server forwards no mail: culver.lmtp.relay is not set");
         }
+        if (forward.isPresent()) {
+            OwnPassword.require(on, on.accounts().names().entry(account), presentPassword);
+        }
         scripts.change(stored -> {
             var filters = new SimpleFilters(stored);
             List<Rule> rules = new ArrayList<>(filters.requireRules().rules());
@@ -76,6 +83,13 @@ public record AddRule(
             requireRoom(rules);
             return filters.with(rules, true);
         });
+        rule.forward()
+                .ifPresent(it ->
+                        AccessTrail.record(
+                                on,
+                                on.accounts().find(account),
+                                AccessTrail.Kind.FORWARD_ADDED,
+                                it));
         return new Added(rule.id());
     }
 

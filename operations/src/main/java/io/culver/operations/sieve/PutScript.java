@@ -1,8 +1,10 @@
 package io.culver.operations.sieve;
 
 import io.culver.model.LoginName;
+import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
+import io.culver.operations.access.OwnPassword;
 import io.culver.operations.api.Argument;
 import io.culver.operations.api.Audit;
 import io.culver.operations.api.Description;
@@ -10,6 +12,7 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import java.util.Optional;
 
 /** Fails with {@code INVALID}, {@code TOO_BIG} or {@code LIMIT}. */
 @Description(
@@ -20,7 +23,8 @@ import io.culver.operations.api.Services;
 public record PutScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "SCRIPT", text = "The name of the script.") ScriptName name,
-        @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script)
+        @Argument(label = "FILE", text = "The script, in UTF-8.") ScriptText script,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
         implements Operation<Operation.Done> {
 
     @Override
@@ -32,6 +36,8 @@ public record PutScript(
     public Done run(Services on) {
         var scripts = new StoredScripts(on, account);
         String text = SieveText.valid(script);
+        OwnPassword.require(
+                on, on.accounts().names().entry(account), presentPassword); // a script can forward
         scripts.change(it -> it.put(name, text));
         return new Done();
     }

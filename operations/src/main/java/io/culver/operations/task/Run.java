@@ -5,7 +5,6 @@ import io.culver.model.MailException;
 import io.culver.operations.access.Access;
 import io.culver.operations.access.Callers;
 import io.culver.operations.api.Caller;
-import io.culver.operations.api.Catalog;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.RawJson;
@@ -163,7 +162,7 @@ final class Run implements Continuation {
 
     /** The caller may have lost rights since the start. */
     private void attempt() {
-        Operation<?> operation = TaskArguments.read(services.get(Catalog.class), claimed.work());
+        Operation<?> operation = TaskArguments.following(claimed.work(), services);
         Caller caller =
                 services.get(Callers.class)
                         .byKey(claimed.work().caller())

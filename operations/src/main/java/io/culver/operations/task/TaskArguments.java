@@ -1,6 +1,7 @@
 package io.culver.operations.task;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -9,6 +10,7 @@ import io.culver.operations.api.Catalog;
 import io.culver.operations.api.Field;
 import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
+import io.culver.operations.api.PresentNames;
 import io.culver.operations.api.RawJson;
 import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.RecordWriter;
@@ -27,9 +29,13 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** The arguments of a task: as they are compared, kept after the end, and shown. */
 final class TaskArguments {
@@ -72,6 +78,77 @@ final class TaskArguments {
                 .map(it -> it.account().toString());
     }
 
+    /**
+     * As {@link #accountId}. Fails with {@code NO_SUCH_ACCOUNT}: a task must not wait for whoever
+     * gets the name.
+     */
+    static Optional<String> requireAccountId(Operation<?> operation, Services on) {
+        return account(operation).map(it -> on.accounts().find(it).toString());
+    }
+
+    /** The existing accounts that the other arguments name. */
+    static List<TaskRow.Bound> others(Operation<?> operation, Services on) {
+        return values(operation, LoginName.class).stream()
+                .distinct()
+                .filter(it -> !account(operation).equals(Optional.of(it)))
+                .flatMap(name ->
+                        on
+                                .get(AccountDirectory.class)
+                                .find(name)
+                                .map(it -> new TaskRow.Bound(name, it.account().toString()))
+                                .stream())
+                .toList();
+    }
+
+    /**
+     * The operation of a task, with the present names of the accounts for which it was started.
+     * Fails with {@code NO_SUCH_ACCOUNT} if one is gone.
+     */
+    static Operation<?> following(TaskRow.Work work, Services on) {
+        Operation<?> operation = read(on.get(Catalog.class), work);
+        Map<LoginName, AccountId> ids = new HashMap<>();
+        work.others().forEach(it -> ids.put(it.name(), new AccountId(UUID.fromString(it.id()))));
+        account(operation)
+                .ifPresent(name ->
+                        work.accountId()
+                                .ifPresent(
+                                        it -> ids.put(name, new AccountId(UUID.fromString(it)))));
+        Map<AccountId, LoginName> known = new HashMap<>();
+        ids.forEach((name, id) -> known.put(id, name));
+        Map<AccountId, LoginName> present = PresentNames.of(known, on.get(AccountDirectory.class));
+        if (present.size() < known.size()) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "its account was deleted");
+        }
+        RawJson renamed =
+                write(
+                        operation,
+                        it ->
+                                Optional.of(
+                                        it instanceof LoginName name && ids.containsKey(name)
+                                                ? present.getOrDefault(ids.get(name), name)
+                                                : it));
+        return RecordJson.readArguments(OperationType.of(operation), renamed.text());
+    }
+
+    static boolean hasSecrets(Operation<?> operation) {
+        return !values(operation, Secret.class).isEmpty()
+                || !values(operation, StoredFile.class).isEmpty();
+    }
+
+    private static <T> List<T> values(Operation<?> operation, Class<T> type) {
+        List<T> found = new ArrayList<>();
+        var _ =
+                write(
+                        operation,
+                        it -> {
+                            if (type.isInstance(it)) {
+                                found.add(type.cast(it));
+                            }
+                            return Optional.of(it);
+                        });
+        return found;
+    }
+
     /** The same operation with placeholders for secrets and for the keys of files. */
     static RawJson erased(Operation<?> operation) {
         return write(
@@ -94,33 +171,29 @@ final class TaskArguments {
 
     /** The files that it uses up. Those of a preview stay, for the call that follows it. */
     static List<StoredFile> files(Operation<?> operation) {
-        if (Field.valuesOf(operation, "preview").contains(true)) {
-            return List.of();
-        }
-        List<StoredFile> files = new ArrayList<>();
-        var _ =
-                write(
-                        operation,
-                        it -> {
-                            if (it instanceof StoredFile file) {
-                                files.add(file);
-                            }
-                            return Optional.of(it);
-                        });
-        return files;
+        return Field.valuesOf(operation, "preview").contains(true)
+                ? List.of()
+                : values(operation, StoredFile.class);
     }
 
-    /** Files count by their contents: a call that is repeated uploads its file again. */
-    static String digest(Operation<?> operation, StoredFiles files) {
+    /**
+     * Files count by their contents: a call that is repeated uploads its file again. Accounts count
+     * by their ids.
+     */
+    static String digest(Operation<?> operation, TaskRow.Work work, StoredFiles files) {
         return hash(
-                write(
-                                operation,
-                                it ->
-                                        Optional.of(
-                                                it instanceof StoredFile file
-                                                        ? hash(files.open(file))
-                                                        : it))
-                        .text());
+                work.accountId().orElse("")
+                        + work.others().stream()
+                                .map(TaskRow.Bound::id)
+                                .collect(Collectors.joining())
+                        + write(
+                                        operation,
+                                        it ->
+                                                Optional.of(
+                                                        it instanceof StoredFile file
+                                                                ? hash(files.open(file))
+                                                                : it))
+                                .text());
     }
 
     private static RawJson write(

@@ -1,10 +1,14 @@
 package io.culver.operations.task;
 
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.operations.api.Caller;
 import io.culver.operations.api.RawJson;
+import io.culver.operations.api.RecordJson;
+import io.culver.operations.api.StoredFile;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,6 +35,8 @@ public record TaskRow(
      * @param arguments with secrets until the task ends
      * @param caller the {@link Caller#key}
      * @param accountId of the account that its argument {@code account} named at the start
+     * @param others the accounts that its other arguments named then
+     * @param hasSecrets whether the arguments have a password or the key of a file
      */
     public record Work(
             String operation,
@@ -38,11 +44,22 @@ public record TaskRow(
             String caller,
             Optional<LoginName> callerName,
             Instant created,
-            Optional<String> accountId) {
-        Work with(RawJson other) {
-            return new Work(operation, other, caller, callerName, created, accountId);
+            Optional<String> accountId,
+            List<Bound> others,
+            boolean hasSecrets) {
+        Work erased(RawJson other) {
+            return new Work(
+                    operation, other, caller, callerName, created, accountId, others, false);
+        }
+
+        /** Whether it was started for this account. */
+        boolean isFor(AccountId account) {
+            return accountId.equals(Optional.of(account.toString()));
         }
     }
+
+    /** An account, and the name that it had at the start of a task. */
+    public record Bound(LoginName name, String id) {}
 
     /**
      * How far it is.
@@ -74,6 +91,18 @@ public record TaskRow(
                 Progress.NONE,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** The file that it has made. */
+    Optional<StoredFile>
+            file() { // The field of this name is no key in the results of account add and password.
+        return progress.result()
+                .filter(it -> it.text().contains("\"file\":\""))
+                .flatMap(it -> RecordJson.readResult(Task.WithFile.class, it.text()).file());
+    }
+
+    boolean hasSecrets() {
+        return work.hasSecrets() || file().isPresent();
     }
 
     boolean isHeldBy(int other) {
@@ -121,7 +150,7 @@ public record TaskRow(
         var rest = new Progress(progress.result(), progress.share(), Optional.empty());
         return new TaskRow(
                 number,
-                work.with(erased),
+                work.erased(erased),
                 last,
                 claim,
                 crashes,

@@ -1,6 +1,7 @@
 package io.culver.operations.task;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.operations.api.Table;
 import java.util.List;
 import java.util.Locale;
@@ -14,9 +15,11 @@ final class TaskRows {
     private static final String QUEUE = "queue";
 
     private final Registry registry;
+    private final StoredSecrets secrets;
     private final Table<TaskQueue> queue;
 
-    TaskRows(Registry registry) {
+    TaskRows(Registry registry, StoredSecrets secrets) {
+        this.secrets = secrets;
         this.registry = registry;
         this.queue = new Table<>(registry, "task", TaskQueue.class);
     }
@@ -36,7 +39,8 @@ final class TaskRows {
     }
 
     private Table<TaskRow> table(long section) {
-        return new Table<>(registry, "task-" + section, TaskRow.class);
+        return new Table<>(
+                registry, "task-" + section, TaskRow.class, secrets, TaskRow::hasSecrets);
     }
 
     /** Sorts the newest first. */

@@ -1,6 +1,7 @@
 package io.culver.operations.task;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.operations.api.Catalog;
@@ -161,8 +162,12 @@ final class TaskRunner implements AutoCloseable {
 
     private void claim(TaskQueue.Entry seen) {
         long number = seen.number();
-        if (rows.find(number).isEmpty()) {
+        Optional<TaskRow> found = rows.find(number);
+        if (found.isEmpty()) {
             dropIfAbandoned(seen);
+            return;
+        }
+        if (isOfOriginal(found.get())) {
             return;
         }
         heartbeats.renew();
@@ -186,6 +191,17 @@ final class TaskRunner implements AutoCloseable {
         }
     }
 
+    /** Whether the task waited in a backup whose original may still run it. A resync ends that. */
+    private boolean isOfOriginal(TaskRow row) {
+        return !row.cancelRequested()
+                && !row.state().hasEnded()
+                && !row.work().operation().equals("account resync")
+                && services.get(StoreCopy.class)
+                        .since()
+                        .filter(row.work().created()::isBefore)
+                        .isPresent();
+    }
+
     /** The node that was starting it has died. A failed row keeps it from writing one after all. */
     private void dropIfAbandoned(TaskQueue.Entry entry) {
         Instant now = clock.instant();
@@ -200,7 +216,9 @@ final class TaskRunner implements AutoCloseable {
                         "",
                         Optional.empty(),
                         now,
-                        Optional.empty());
+                        Optional.empty(),
+                        List.of(),
+                        false);
         var failure =
                 TaskRow.Failure.of(
                         MailError.UNAVAILABLE, "its node stopped while it was being started");

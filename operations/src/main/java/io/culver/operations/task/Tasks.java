@@ -1,5 +1,6 @@
 package io.culver.operations.task;
 
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.operations.api.Caller;
@@ -48,6 +49,7 @@ final class Tasks implements TaskStarter {
      */
     @Override
     public long start(Operation<?> operation, Services on) {
+        operation.checkEarly(on);
         Caller caller = on.caller();
         StoredFiles files = on.get(StoredFiles.class);
         var work =
@@ -57,7 +59,9 @@ final class Tasks implements TaskStarter {
                         caller.key(),
                         caller.name(),
                         on.get(Clock.class).instant(),
-                        TaskArguments.accountId(operation, on));
+                        TaskArguments.requireAccountId(operation, on),
+                        TaskArguments.others(operation, on),
+                        TaskArguments.hasSecrets(operation));
         if (!TaskArguments.fits(work.arguments(), TaskLimits.ARGUMENT_OCTETS)) {
             throw new MailException(
                     MailError.TOO_BIG,
@@ -69,7 +73,7 @@ final class Tasks implements TaskStarter {
                         TaskArguments.hash(caller.key()),
                         !caller.isAdministrator(),
                         isBulk(operation),
-                        TaskArguments.digest(operation, files));
+                        TaskArguments.digest(operation, work, files));
         for (int i = 0; i < ATTEMPTS; i++) {
             long number =
                     rows.changeQueue(it -> it.with(request)).find(request).orElseThrow().number();
@@ -106,6 +110,32 @@ final class Tasks implements TaskStarter {
                                         : it.toBeCancelled());
         runner.wake();
         return after.orElse(row);
+    }
+
+    /** Cancels the tasks of an account that is being deleted. */
+    void cancelAll(AccountId account) {
+        for (TaskQueue.Entry it : rows.queue().open()) {
+            var _ =
+                    rows.find(it.number())
+                            .filter(row -> row.work().isFor(account))
+                            .map(this::cancel);
+        }
+    }
+
+    /**
+     * Deletes the ended tasks of an account that is deleted for good: their results and files have
+     * its mail.
+     */
+    void erase(AccountId account, StoredFiles files) {
+        for (long section : rows.queue().sections()) {
+            rows.in(section, Long.MAX_VALUE)
+                    .filter(it -> it.work().isFor(account) && it.state().hasEnded())
+                    .toList()
+                    .forEach(it -> {
+                        it.file().ifPresent(files::delete);
+                        rows.delete(it.number());
+                    });
+        }
     }
 
     /**

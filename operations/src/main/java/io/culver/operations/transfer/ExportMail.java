@@ -1,6 +1,9 @@
 package io.culver.operations.transfer;
 
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.operations.api.Argument;
@@ -24,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -87,9 +91,15 @@ public record ExportMail(
 
     @Override
     public Exported run(Services on, Consumer<Exported> progress) {
-        AccountId id = on.accounts().find(account);
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        AccountId id = entry.account();
+        Optional<DomainName> domain = on.get(NameForms.class).domainOf(entry.login());
         try (StoredFiles.Writer file =
-                        on.get(StoredFiles.class).create(on.caller(), account + ".zip");
+                        on.get(StoredFiles.class)
+                                .create(
+                                        on.caller(),
+                                        account + ".zip",
+                                        domain.map(Set::of).orElse(Set.of()));
                 Scratch scratch = Scratch.open(on)) {
             Exported all = write(on, id, scratch, progress);
             zip(scratch.directory(), file, () -> progress.accept(all));

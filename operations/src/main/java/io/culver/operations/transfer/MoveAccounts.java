@@ -53,9 +53,16 @@ public record MoveAccounts(
         @Argument(
                         option = "--cancel",
                         text =
-                                "Makes accounts accept changes here again. Only if users do not use them elsewhere.")
-                boolean cancel)
+                                "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail programs load their mail anew.")
+                boolean cancel,
+        @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
+        @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
+                boolean keepRights)
         implements Operation<Handled> {
+
+    /** The last line of a move of all accounts. */
+    public static final String LEFT_BEHIND =
+            "not moved, as they belong to no account: domains with their quotas, Sieve scripts for all users, groups, administrators, receivers of events";
 
     private static final Pattern TARGET = Pattern.compile("\\[?([\\w.:-]+)]?:([1-9][0-9]{0,4})");
     private static final int PORT_MAX = 65_535;
@@ -94,7 +101,14 @@ public record MoveAccounts(
         var chosen = new ChosenAccounts(account, all);
         var moves = new AccountMoves(OwnService.of(on));
         if (cancel) {
-            return Handled.each(chosen, on, progress, (name, _) -> moves.release(name));
+            return Handled.noting(
+                    chosen,
+                    on,
+                    progress,
+                    (name, _) -> {
+                        var _ = moves.cancel(name);
+                        return List.of();
+                    });
         }
         ManagedChannel channel = connect(on, target(to.orElseThrow()));
         try {
@@ -104,13 +118,17 @@ public record MoveAccounts(
                                     channel,
                                     AdministrationToken.of(token.orElseThrow())
                                             .toClientInterceptor()));
-            return Handled.each(
+            return Handled.noting(
                     chosen,
                     on,
                     progress,
                     (name, counts) -> {
                         try {
-                            moves.moveTo(other, name, it -> counts.accept(it, 0L));
+                            return moves.moveTo(
+                                    other,
+                                    name,
+                                    new AccountMoves.Terms(replace, keepRights),
+                                    it -> counts.accept(it, 0L));
                         } catch (StatusRuntimeException e) {
                             throw new MailException(
                                     MailError.CANNOT,
@@ -141,6 +159,10 @@ public record MoveAccounts(
 
     @Override
     public void print(Handled result, Output out) {
+        result.notes().forEach(it -> out.line("dropped: %s", it));
         out.line("accounts %s: %d", cancel ? "that accept changes" : "moved", result.accounts());
+        if (all && !cancel) {
+            out.line("%s", LEFT_BEHIND);
+        }
     }
 }

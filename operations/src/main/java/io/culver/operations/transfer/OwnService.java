@@ -3,6 +3,7 @@ package io.culver.operations.transfer;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.Surroundings;
 import io.culver.operations.task.Continuation;
+import io.culver.proto.trust.OriginHeader;
 import io.culver.transfer.grpc.RemoteService;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.grpc.CallOptions;
@@ -22,7 +23,8 @@ record OwnService(Continuation task) implements ClientInterceptor {
         return new RemoteService(
                 ClientInterceptors.intercept(
                         on.get(Surroundings.class).own().get(),
-                        new OwnService(Continuation.of(on))));
+                        new OwnService(Continuation.of(on)),
+                        OriginHeader.of(on.origin())));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -49,7 +50,7 @@ public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) 
     public Packed run(Services on, Consumer<Packed> progress) {
         var messages = new AtomicLong();
         try (StoredFiles.Writer file =
-                on.get(StoredFiles.class).create(on.caller(), account + ".culver")) {
+                on.get(StoredFiles.class).create(on.caller(), account + ".culver", Set.of())) {
             new AccountMoves(OwnService.of(on))
                     .pack(
                             account,

@@ -1,9 +1,12 @@
 package io.culver.operations.transfer;
 
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.operations.api.PresentNames;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.Surroundings;
 import io.culver.operations.api.Table;
@@ -13,9 +16,11 @@ import io.culver.transfer.migration.SourceFiles;
 import io.culver.transfer.migration.SourceRecords;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.UUID;
 
 /**
  * The sources of accounts that follow another server. Operations keep them in the registry, so that
@@ -33,9 +38,17 @@ public final class StoredSources implements SourceRecords {
     private final Table<Row> rows;
     private final SourceFiles files;
     private final Outside outside;
+    private final AccountDirectory directory;
 
     public StoredSources(Services on) {
-        rows = new Table<>(on.get(Registry.class), "import-source", Row.class);
+        rows =
+                new Table<>(
+                        on.get(Registry.class),
+                        "import-source",
+                        Row.class,
+                        on.get(StoredSecrets.class),
+                        _ -> true);
+        directory = on.get(AccountDirectory.class);
         files = SourceFiles.in(on.get(Surroundings.class).data());
         outside = Outside.of(on);
     }
@@ -71,12 +84,15 @@ public final class StoredSources implements SourceRecords {
         files.delete(account);
     }
 
-    @Override
+    /** The accounts that have a record, by their present names. */
     public List<LoginName> accounts() throws IOException {
-        return Stream.concat(
-                        files.accounts().stream(),
-                        rows.all().stream().map(it -> it.getValue().account()))
-                .distinct()
+        Map<AccountId, LoginName> recorded = new HashMap<>(files.accounts());
+        rows.all()
+                .forEach(it ->
+                        recorded.put(
+                                new AccountId(UUID.fromString(it.getKey())),
+                                it.getValue().account()));
+        return PresentNames.of(recorded, directory).values().stream()
                 .sorted(Comparator.comparing(LoginName::value))
                 .toList();
     }

@@ -18,6 +18,7 @@ import io.culver.transfer.grpc.AccountMoves;
 import io.culver.transfer.grpc.PackedAccount;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -28,12 +29,16 @@ import java.util.function.Consumer;
         task = true,
         text = {
             "Restores an account from a file that pack has written, here or elsewhere.",
-            "Fails if the account exists, or another one has one of its names."
+            "Fails if the account exists, or another one has one of its names. Mail programs load its mail anew."
         })
-public record UnpackAccount(@Argument(text = "The file to read.") StoredFile file)
+public record UnpackAccount(
+        @Argument(text = "The file to read.") StoredFile file,
+        @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
+        @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
+                boolean keepRights)
         implements Operation<UnpackAccount.Unpacked> {
-    /** The progress and the result. */
-    public record Unpacked(LoginName account, long messages) {}
+    /** The progress and the result, which names the rights that were dropped. */
+    public record Unpacked(LoginName account, long messages, List<String> dropped) {}
 
     /** The resume point: if the account exists from now on, this task has added it. */
     public record WasAbsent() {}
@@ -53,13 +58,12 @@ public record UnpackAccount(@Argument(text = "The file to read.") StoredFile fil
         StoredFiles files = on.get(StoredFiles.class);
         String name = files.describe(file).name();
         Continuation task = Continuation.of(on);
-        try (InputStream beginning = files.open(file);
-                InputStream whole = files.open(file)) {
+        try (InputStream beginning = files.open(file)) {
             PackedAccount.Owner owner = PackedAccount.owner(beginning, name);
             var latest =
                     new AtomicReference<>(
                             task.lastProgress(Unpacked.class)
-                                    .orElse(new Unpacked(owner.login(), 0)));
+                                    .orElse(new Unpacked(owner.login(), 0, List.of())));
             if (on.get(AccountDirectory.class)
                     .find(owner.login())
                     .filter(it -> it.account().equals(owner.id()))
@@ -68,15 +72,20 @@ public record UnpackAccount(@Argument(text = "The file to read.") StoredFile fil
             } else if (task.kept(WasAbsent.class).isPresent()) {
                 return latest.get();
             }
-            new AccountMoves(OwnService.of(on))
-                    .unpack(
-                            whole,
-                            name,
-                            it ->
-                                    progress.accept(
-                                            latest.updateAndGet(
-                                                    _ -> new Unpacked(owner.login(), it))));
-            return latest.get();
+            List<String> dropped =
+                    new AccountMoves(OwnService.of(on))
+                            .unpack(
+                                    () -> files.open(file),
+                                    name,
+                                    new AccountMoves.Terms(replace, keepRights),
+                                    it ->
+                                            progress.accept(
+                                                    latest.updateAndGet(_ ->
+                                                            new Unpacked(
+                                                                    owner.login(),
+                                                                    it,
+                                                                    List.of()))));
+            return new Unpacked(owner.login(), latest.get().messages(), dropped);
         } catch (IOException _) {
             throw new MailException(MailError.CORRUPTION, name + " is damaged");
         }
@@ -84,6 +93,7 @@ public record UnpackAccount(@Argument(text = "The file to read.") StoredFile fil
 
     @Override
     public void print(Unpacked result, Output out) {
+        result.dropped().forEach(it -> out.line("dropped: %s", it));
         out.line("account %s restored", result.account());
     }
 }

@@ -3,12 +3,15 @@ package io.culver.operations.upkeep;
 import io.culver.model.LoginName;
 import io.culver.operations.api.Services;
 import io.culver.operations.task.Continuation;
+import io.culver.operations.task.Excerpts;
 import io.culver.operations.task.Measurable;
 import io.culver.operations.task.Relay;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The progress and the result of work on the messages of accounts. The sums are those of the
@@ -16,11 +19,17 @@ import java.util.function.Consumer;
  *
  * @param finished the last account that is finished
  * @param latest the news of the account that is being worked on
+ * @param notes the first hundred, each with its account
  */
 public record Handled(
-        long accounts, long messages, Optional<LoginName> finished, Optional<Step> latest)
+        long accounts,
+        long messages,
+        Optional<LoginName> finished,
+        Optional<Step> latest,
+        List<String> notes)
         implements Measurable {
-    private static final Handled NOTHING = new Handled(0, 0, Optional.empty(), Optional.empty());
+    private static final Handled NOTHING =
+            new Handled(0, 0, Optional.empty(), Optional.empty(), List.of());
 
     /**
      * How far one account is.
@@ -34,12 +43,30 @@ public record Handled(
         void run(LoginName account, BiConsumer<Long, Long> progress);
     }
 
+    /** The same, and returns notes for the operator. */
+    public interface NotingWork {
+        List<String> run(LoginName account, BiConsumer<Long, Long> progress);
+    }
+
     /**
      * Runs the work on another thread, as {@link Relay} does. A task resumes after {@link
      * #finished}.
      */
     public static Handled each(
             ChosenAccounts chosen, Services on, Consumer<Handled> progress, Work work) {
+        return noting(
+                chosen,
+                on,
+                progress,
+                (name, counts) -> {
+                    work.run(name, counts);
+                    return List.of();
+                });
+    }
+
+    /** As {@link #each}. */
+    public static Handled noting(
+            ChosenAccounts chosen, Services on, Consumer<Handled> progress, NotingWork work) {
         Handled earlier = Continuation.of(on).lastProgress(Handled.class).orElse(NOTHING);
         return Relay.run(
                 earlier,
@@ -51,32 +78,39 @@ public record Handled(
                             earlier.finished(),
                             name -> {
                                 now.set(now.get().at(new Step(name, 0, 0, false)));
-                                work.run(
-                                        name,
-                                        (done, total) ->
-                                                report.accept(
-                                                        now.updateAndGet(it ->
-                                                                it.at(
-                                                                        new Step(
-                                                                                name, done, total,
-                                                                                false)))));
-                                report.accept(now.updateAndGet(Handled::finish));
+                                List<String> noted =
+                                        work.run(
+                                                name,
+                                                (done, total) ->
+                                                        report.accept(
+                                                                now.updateAndGet(it ->
+                                                                        it.at(
+                                                                                new Step(
+                                                                                        name, done,
+                                                                                        total,
+                                                                                        false)))));
+                                report.accept(now.updateAndGet(it -> it.finish(noted)));
                             });
                     return now.get();
                 });
     }
 
     private Handled at(Step step) {
-        return new Handled(accounts, messages, finished, Optional.of(step));
+        return new Handled(accounts, messages, finished, Optional.of(step), notes);
     }
 
-    private Handled finish() {
+    private Handled finish(List<String> noted) {
         Step last = latest.orElseThrow();
         return new Handled(
                 accounts + 1,
                 messages + last.messages(),
                 Optional.of(last.account()),
-                Optional.of(new Step(last.account(), last.messages(), last.total(), true)));
+                Optional.of(new Step(last.account(), last.messages(), last.total(), true)),
+                Stream.concat(
+                                notes.stream(),
+                                noted.stream().map(it -> Excerpts.of(last.account() + ": " + it)))
+                        .limit(Excerpts.MOST)
+                        .toList());
     }
 
     /** Of the latest account. */

@@ -115,8 +115,7 @@ class CallersTest {
     }
 
     private Secret add(LoginName name, Optional<Instant> end, Optional<AccountId> account) {
-        return administrators.add(
-                new AddAdministrator(name, List.of(), false, false, end), account);
+        return administrators.add(AddAdministrator.of(name, List.of(), false, false, end), account);
     }
 
     private Secret logIn() {

@@ -131,7 +131,7 @@ final class TestNode implements AutoCloseable {
     /** A new administrator of these domains, or of all. */
     OperationsClient administrator(String name, String... domains) {
         var add =
-                new AddAdministrator(
+                AddAdministrator.of(
                         new LoginName(name),
                         Stream.of(domains).map(DomainName::new).toList(),
                         false,

@@ -32,7 +32,9 @@ class OperationTypeTest {
             if (field.argument().repeats()) {
                 List<String> positions =
                         type.arguments().stream()
-                                .filter(it -> it.argument().option().isEmpty())
+                                .filter(it ->
+                                        it.argument().option().isEmpty()
+                                                && it.argument().isInCommand())
                                 .map(Field::name)
                                 .toList();
                 assertEquals(field.name(), positions.getLast(), "only the last position repeats");

@@ -181,7 +181,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
     void aStreamFindsTheChangesOfOtherNodesAndGivesSignsOfLife() throws Exception {
         try (var other = new EventNode(store, clock);
                 var follower = new Follower(other, "panel", "")) {
@@ -192,7 +192,7 @@ class FollowEventsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
     void aStreamWaitsForConfirmations() throws Exception {
         for (int i = 0; i <= EventLimits.UNCONFIRMED_ACCOUNTS; i++) {
             node.deliver(node.add("user" + i), "one");

@@ -96,7 +96,12 @@ class ChunkedFilesTest {
                 rows.add(
                         "large",
                         new ChunkedFiles.Row(
-                                OWNER.key(), "large", chunks, Optional.empty(), clock.instant())));
+                                OWNER.key(),
+                                "large",
+                                chunks,
+                                Optional.empty(),
+                                clock.instant(),
+                                List.of())));
         assertEquals(
                 MailError.TOO_BIG,
                 assertThrows(

@@ -139,9 +139,11 @@ class ImportTasksTest extends TaskFixture {
         TaskNode node = node("node");
         node.user(ADA);
         StoredFile packed = node.run(OPERATOR, new PackAccount(ACCOUNT)).file().orElseThrow();
-        refuses(MailError.ALREADY_EXISTS, () -> node.run(OPERATOR, new UnpackAccount(packed)));
+        refuses(
+                MailError.ALREADY_EXISTS,
+                () -> node.run(OPERATOR, new UnpackAccount(packed, false, false)));
 
-        long task = node.start(OPERATOR, new UnpackAccount(packed));
+        long task = node.start(OPERATOR, new UnpackAccount(packed, false, false));
         var point = new RawJson(RecordJson.write(new UnpackAccount.WasAbsent()));
         node.on
                 .get(TaskRows.class)
@@ -158,7 +160,9 @@ class ImportTasksTest extends TaskFixture {
         StoredFile other = node.upload("letter.txt", archive());
         assertEquals(
                 "letter.txt is no file of 'culver account pack'",
-                refuses(MailError.INVALID, () -> node.run(OPERATOR, new UnpackAccount(other))));
+                refuses(
+                        MailError.INVALID,
+                        () -> node.run(OPERATOR, new UnpackAccount(other, false, false))));
     }
 
     @Test
@@ -190,9 +194,17 @@ class ImportTasksTest extends TaskFixture {
         var moves =
                 new AccountMoves(new RemoteService(source.on.get(Surroundings.class).own().get()));
 
-        assertThrows(MailException.class, () -> moves.moveTo(target, ACCOUNT, _ -> {}));
+        MailException failure =
+                assertThrows(
+                        MailException.class,
+                        () ->
+                                moves.moveTo(
+                                        target,
+                                        ACCOUNT,
+                                        new AccountMoves.Terms(false, false),
+                                        _ -> {}));
 
-        assertTrue(Thread.interrupted());
+        assertTrue(Thread.interrupted(), failure::getMessage);
         assertTrue(source.on.get(AccountOwners.class).hold(id), "it accepted changes");
         refuses(MailError.NO_SUCH_ACCOUNT, () -> target.findAccount(ACCOUNT));
     }
@@ -219,6 +231,8 @@ class ImportTasksTest extends TaskFixture {
                             false,
                             Optional.of("127.0.0.1:" + port),
                             Optional.of(Secret.of("token")),
+                            false,
+                            false,
                             false);
             for (Operation<?> it : List.of(fromServer(port, ""), move)) {
                 String reason = node.finish(node.start(root, it)).reason().orElseThrow();

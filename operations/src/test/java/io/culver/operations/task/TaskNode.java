@@ -141,6 +141,9 @@ final class TaskNode {
     }
 
     long start(Caller caller, Operation<?> operation) {
+        if (operation instanceof Count count) {
+            var _ = on.accounts().findOrAdd(count.account());
+        }
         parts.get(Access.class).check(operation, on.as(caller));
         return parts.get(TaskStarter.class).start(operation, on.as(caller));
     }
@@ -165,7 +168,7 @@ final class TaskNode {
 
     Caller administrator(String name, String... domains) {
         var add =
-                new AddAdministrator(
+                AddAdministrator.of(
                         new LoginName(name),
                         Stream.of(domains).map(DomainName::new).toList(),
                         false,

@@ -113,7 +113,7 @@ class TaskNodesTest extends TaskFixture {
         TaskNode first = node("first");
         TaskNode second = node("second");
         long task = halfDone(first, first.administrator("root"));
-        first.run(OPERATOR, new RemoveAdministrator(new LoginName("root")));
+        first.run(OPERATOR, new RemoveAdministrator(new LoginName("root"), false));
         takeOver(second);
         assertEquals(Optional.of(MailError.PERMISSION_DENIED), second.finish(task).error());
         assertEquals(List.of(), second.steps);

@@ -96,7 +96,8 @@ public final class LoginServer implements AutoCloseable {
                                                             .run(
                                                                     AddAppPassword.of(
                                                                             new LoginName(it),
-                                                                            terms))
+                                                                            terms,
+                                                                            Optional.empty()))
                                                             .password())));
         }
     }

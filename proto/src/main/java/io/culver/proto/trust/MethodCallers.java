@@ -53,11 +53,11 @@ public final class MethodCallers {
             culver.mailbox.v1.Administration       | | ListAccounts DeleteAccount UndeleteAccount
             culver.mailbox.v1.Administration       | | FindAccount VerifyAccount ShowHistory
             culver.mailbox.v1.Administration       | | RestoreMailboxes UndeleteMessages
-            culver.mailbox.v1.Administration       | | BackUp SetRetention
+            culver.mailbox.v1.Administration       | | BackUp SetRetention ShowLives
             culver.mailbox.v1.GroupAdministration   | | AddToGroup RemoveFromGroup ListGroups
             culver.mailbox.v1.GroupAdministration   | | ListGroup
             culver.mailbox.v1.AccountMoves          | | ReadAccount WriteAccount HoldAccount
-            culver.mailbox.v1.AccountMoves          | | ReleaseAccount
+            culver.mailbox.v1.AccountMoves          | | ReleaseAccount CheckAccount
             culver.mailbox.v1.Following             | | Follow OpenAccount
             culver.mailbox.v1.SessionAdministration | | ListSessions EndSessions
             culver.mailbox.v1.LoginAdministration   | | AddAppPassword ListAppPasswords

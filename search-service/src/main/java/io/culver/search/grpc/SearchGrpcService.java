@@ -9,6 +9,7 @@ import io.culver.model.SearchCriteria;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
+import io.culver.proto.VersionCodec;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.IdentifyRequest;
@@ -157,7 +158,8 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
 
     @Override
     public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> response) {
-        response.onNext(IdentifyResponse.newBuilder().setName(name).build());
+        response.onNext(
+                IdentifyResponse.newBuilder().setName(name).setVersion(VersionCodec.OWN).build());
         response.onCompleted();
     }
 }

@@ -100,13 +100,10 @@ public final class AccountFromBackup {
                                 store.accounts(),
                                 opened.rows(),
                                 plan.begun(),
-                                threads);
-                PackedParts.write(
-                        file,
-                        out ->
-                                restored.read(
-                                        login, Clock.systemUTC(), new SecureRandom(), damage, out),
-                        count);
+                                threads,
+                                Clock.systemUTC(),
+                                new SecureRandom());
+                PackedParts.write(file, out -> restored.read(login, damage, out), count);
             }
             return damaged.get();
         }

@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +81,14 @@ public final class ClusterRestore {
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             load(plan, files);
             progress.step("checking the logs of all accounts");
-            new RestoredStore(store, store.accounts(), target.rows(), plan.begun(), threads)
+            new RestoredStore(
+                            store,
+                            store.accounts(),
+                            target.rows(),
+                            plan.begun(),
+                            threads,
+                            Clock.systemUTC(),
+                            new SecureRandom())
                     .repairAll(manifest.deletions(), count);
         }
         try (var survey = new ClusterSurvey(config)) {

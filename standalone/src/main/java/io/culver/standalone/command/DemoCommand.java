@@ -112,8 +112,7 @@ public final class DemoCommand implements Callable<Integer> {
             return "";
         }
         try (AdministrationClient client = Foreground.administration(server, keys)) {
-            var add =
-                    new AddAdministrator(ADMINISTRATOR, List.of(), false, false, Optional.empty());
+            var add = AddAdministrator.of(ADMINISTRATOR, List.of(), false, false, Optional.empty());
             PrivateFiles.write(
                     kept,
                     TextForms.format(new OperationsClient(client.channel()).run(add).token())

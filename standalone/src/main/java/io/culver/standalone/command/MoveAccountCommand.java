@@ -8,7 +8,6 @@ import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -16,6 +15,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -47,9 +47,10 @@ final class MoveAccountCommand implements Callable<Integer> {
     @Option(
             names = "--cancel",
             description =
-                    "Makes accounts accept changes here again. Only if users do not use them"
-                            + " elsewhere.")
+                    "Makes accounts accept changes here again. Only if users do not use them elsewhere. Mail programs load their mail anew.")
     private boolean isCancellation;
+
+    @Mixin private ArrivalOptions arrival = new ArrivalOptions();
 
     @Option(names = Background.OPTION, description = Background.HELP)
     private boolean isBackground;
@@ -65,17 +66,26 @@ final class MoveAccountCommand implements Callable<Integer> {
         try (AdministrationClient client = RunningService.connect(spec)) {
             if (target == null) {
                 for (String name : accounts.names(client)) {
-                    new AccountMoves(client).release(new LoginName(name));
-                    print("account " + name + " accepts changes");
+                    print(
+                            "account "
+                                    + name
+                                    + (new AccountMoves(client).cancel(new LoginName(name))
+                                            ? " accepts changes"
+                                            : " follows another server until culver account open"));
                 }
                 return 0;
             }
             try (AdministrationClient other = AdministrationClient.open(target)) {
                 for (String name : accounts.names(client)) {
                     var progress = new MoveProgress(name, spec.commandLine().getErr());
-                    new AccountMoves(client).moveTo(other, new LoginName(name), progress);
+                    new AccountMoves(client)
+                            .moveTo(other, new LoginName(name), arrival.terms(), progress)
+                            .forEach(it -> print("account " + name + ": dropped: " + it));
                     print("account " + name + " moved");
                 }
+            }
+            if (accounts.one().isEmpty()) {
+                print(MoveAccounts.LEFT_BEHIND);
             }
         }
         return 0;
@@ -85,7 +95,8 @@ final class MoveAccountCommand implements Callable<Integer> {
     private MoveAccounts task() throws IOException {
         Optional<LoginName> one = accounts.one();
         if (target == null) {
-            return new MoveAccounts(one, one.isEmpty(), Optional.empty(), Optional.empty(), true);
+            return new MoveAccounts(
+                    one, one.isEmpty(), Optional.empty(), Optional.empty(), true, false, false);
         }
         var files = new AdministrationFiles(target);
         return new MoveAccounts(
@@ -93,12 +104,12 @@ final class MoveAccountCommand implements Callable<Integer> {
                 one.isEmpty(),
                 Optional.of("127.0.0.1:" + files.readPort()),
                 Optional.of(Secret.of(Files.readString(files.token()).strip())),
-                false);
+                false,
+                arrival.terms().replaces(),
+                arrival.terms().keepsRights());
     }
 
     private void print(String line) {
-        PrintWriter out = spec.commandLine().getOut();
-        out.println(line);
-        out.flush();
+        TerminalText.println(spec.commandLine().getOut(), line);
     }
 }

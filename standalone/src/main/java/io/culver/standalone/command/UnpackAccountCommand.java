@@ -4,12 +4,11 @@ import io.culver.operations.transfer.UnpackAccount;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.transfer.grpc.AccountMoves;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -20,7 +19,7 @@ import picocli.CommandLine.Spec;
         name = "unpack",
         description = {
             "Restores an account from a file that pack has written, here or elsewhere.",
-            "Fails if the account exists, or another one has one of its names."
+            "Fails if the account exists, or another one has one of its names. Mail programs load its mail anew."
         })
 final class UnpackAccountCommand implements Callable<Integer> {
 
@@ -29,20 +28,29 @@ final class UnpackAccountCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file to read.")
     private Path file = Path.of("");
 
+    @Mixin private ArrivalOptions arrival = new ArrivalOptions();
+
     @Option(names = Background.OPTION, description = Background.HELP)
     private boolean isBackground;
 
     @Override
     public Integer call() throws IOException {
         if (isBackground) {
-            return Background.start(file, UnpackAccount::new, spec);
+            return Background.start(
+                    file,
+                    it ->
+                            new UnpackAccount(
+                                    it, arrival.terms().replaces(), arrival.terms().keepsRights()),
+                    spec);
         }
         var progress = new MoveProgress(file.toString(), spec.commandLine().getErr());
-        try (AdministrationClient client = RunningService.connect(spec);
-                InputStream octets = Files.newInputStream(file)) {
-            new AccountMoves(client).unpack(octets, file.toString(), progress);
-        }
         PrintWriter out = spec.commandLine().getOut();
+        try (AdministrationClient client = RunningService.connect(spec);
+                var source = RereadableFile.of(file)) {
+            new AccountMoves(client)
+                    .unpack(source, file.toString(), arrival.terms(), progress)
+                    .forEach(it -> TerminalText.println(out, "dropped: " + it));
+        }
         out.println("account restored from " + file);
         out.flush();
         return 0;

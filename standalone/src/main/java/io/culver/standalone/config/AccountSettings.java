@@ -1,12 +1,22 @@
 package io.culver.standalone.config;
 
+import io.culver.operations.account.PasswordRules;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 
-/** The names of accounts. */
+/** The names and passwords of accounts. */
 @Singleton
 public record AccountSettings(
-        @Property(name = "culver.accounts.default-domain") String defaultDomain) {
+        @Property(name = "culver.accounts.default-domain") String defaultDomain,
+        @Property(name = "culver.accounts.password-length") int passwordLength) {
+    private static final int PASSWORD_LENGTH_MAX = 128;
+
+    /** Fails with {@link ConfigurationException}. */
+    public PasswordRules passwordRules() {
+        return new PasswordRules(
+                NumberRange.between(
+                        1, PASSWORD_LENGTH_MAX, "culver.accounts.password-length", passwordLength));
+    }
 
     /**
      * Checks the default domain, which may be empty.

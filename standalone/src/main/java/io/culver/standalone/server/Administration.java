@@ -58,7 +58,7 @@ final class Administration {
                                         settings.http().outsideAddresses(),
                                         new RelaySetting(!settings.lmtp().relay().isEmpty()),
                                         settings.throttle().limits(),
-                                        ThisVersion.read())));
+                                        settings.accounts().passwordRules())));
         services = new ArrayList<>(service.administrationServices(token, search));
         services.add(operations.forOperator(token));
     }

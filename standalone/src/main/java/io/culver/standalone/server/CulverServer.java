@@ -89,7 +89,7 @@ public final class CulverServer implements AutoCloseable {
         }
         management.decide(Management.SERVING, () -> true);
         missingNodes.ifPresent(MissingNodes::check);
-        Version version = ThisVersion.read();
+        Version version = Version.OWN;
         Gauge.builder("culver_version", () -> 1)
                 .tag("version", version.number())
                 .tag("commit", version.commit())
@@ -111,7 +111,7 @@ public final class CulverServer implements AutoCloseable {
     /** Logs what this process is, and where it listens. */
     public void logStart() {
         Role role = process.role();
-        Version version = ThisVersion.read();
+        Version version = Version.OWN;
         var line =
                 log.atInfo()
                         .addKeyValue("version", version.number())
@@ -124,6 +124,12 @@ public final class CulverServer implements AutoCloseable {
             line = line.addKeyValue(service.getKey(), service.getValue());
         }
         line.addKeyValue("commit", version.commit()).log("Culver has started");
+        if ((role == Role.ALL || role == Role.MAILBOX)
+                && settings.mailbox().credentialKeys().isEmpty()) {
+            log.atWarn()
+                    .log(
+                            "Second factors and other secrets are stored unencrypted; set culver.mailbox.credential-keys");
+        }
     }
 
     /** Starts the warm-up of a process with all roles; others have had theirs. Returns at once. */

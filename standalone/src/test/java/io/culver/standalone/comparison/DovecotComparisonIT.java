@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>{@code -Dculver.comparison.mail=DIRECTORY} also compares all mail files in a directory.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 3)
+@Proof(group = ProofGroup.CLIENTS, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT)
 class DovecotComparisonIT {
     private static final String DIRECTORY = "culver.comparison.mail";

@@ -123,17 +123,18 @@ final class Office {
                                 BOB,
                                 MailboxName.INBOX,
                                 new Grantee(ADA.value()),
-                                new RightLetters("lrs")));
+                                new RightLetters("lrs"),
+                                Optional.empty()));
         var _ =
                 operator.run(
-                        new AddAdministrator(
+                        AddAdministrator.of(
                                 SAM,
                                 List.of(new DomainName("example.org")),
                                 true,
                                 false,
                                 Optional.empty()));
         var chief =
-                new AddAdministrator(
+                AddAdministrator.of(
                         new LoginName("chief"), List.of(), false, false, Optional.empty());
         secrets.put("CONSOLE_TOKEN", TextForms.format(operator.run(chief).token()));
     }
@@ -199,7 +200,15 @@ final class Office {
 
     private String appPassword(LoginName account, String name) {
         var add =
-                new AddAppPassword(account, name, Optional.empty(), List.of(), false, false, false);
+                new AddAppPassword(
+                        account,
+                        name,
+                        Optional.empty(),
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        Optional.empty());
         return TextForms.format(operator.run(add).password());
     }
 

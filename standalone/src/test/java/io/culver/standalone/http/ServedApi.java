@@ -88,7 +88,7 @@ final class ServedApi implements AutoCloseable {
     /** Adds an administrator, and returns their token. */
     String administrator(String name, boolean isSupport, boolean isReadOnly, String... domains) {
         var add =
-                new AddAdministrator(
+                AddAdministrator.of(
                         new LoginName(name),
                         Stream.of(domains).map(DomainName::new).toList(),
                         isSupport,

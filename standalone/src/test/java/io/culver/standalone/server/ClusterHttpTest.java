@@ -51,7 +51,7 @@ class ClusterHttpTest {
             try (CulverServer node = start(processes, ProcessRole.MAILBOX);
                     AdministrationClient operator = node.administration().orElseThrow()) {
                 var add =
-                        new AddAdministrator(
+                        AddAdministrator.of(
                                 new LoginName("panel"), List.of(), false, false, Optional.empty());
                 String token = TextForms.format(operator.run(add).token());
                 frontEnd.awaitMailboxNode();

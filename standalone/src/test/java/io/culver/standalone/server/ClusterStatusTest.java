@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.model.Version;
 import io.culver.operations.cluster.ClusterState;
 import io.culver.operations.cluster.ShowCluster;
 import io.culver.operations.grpc.OperationsClient;
@@ -38,15 +39,15 @@ class ClusterStatusTest {
     @Test
     void followsNodesAndFrontEndsAsTheyComeAndGo() throws IOException {
         var processes = TrustedProcesses.in(folder.resolve("certificates"), Instant.now());
-        var own =
-                new ClusterState.MailboxNode(
-                        "127.0.0.1:" + first, ClusterState.Readiness.READY, 100, true);
+        var own = ready(first, true);
         var down =
                 new ClusterState.MailboxNode(
-                        "127.0.0.1:" + second, ClusterState.Readiness.DOWN, 0, false);
-        var up =
-                new ClusterState.MailboxNode(
-                        "127.0.0.1:" + second, ClusterState.Readiness.READY, 100, false);
+                        "127.0.0.1:" + second,
+                        ClusterState.Readiness.DOWN,
+                        0,
+                        false,
+                        Optional.empty());
+        var up = ready(second, false);
         try (CulverServer node = start(processes, ProcessRole.MAILBOX, first)) {
             var client = new OperationsClient(node.administration().orElseThrow().channel());
             Supplier<ClusterState> state = () -> client.run(new ShowCluster());
@@ -68,12 +69,16 @@ class ClusterStatusTest {
                                 .map(ClusterState.FrontEnd::sessions)
                                 .toList()
                                 .equals(List.of(Optional.of(1L))));
+                assertEquals(
+                        Optional.of(Version.OWN), state.get().frontEnds().getFirst().version());
             }
             Eventually.eventually(
                     () -> Set.copyOf(state.get().mailboxNodes()).equals(Set.of(own, down)));
             Eventually.eventually(() -> state.get().frontEnds().isEmpty());
             assertEquals(
-                    List.of(new ClusterState.SearchNode("127.0.0.1:" + search, false)),
+                    List.of(
+                            new ClusterState.SearchNode(
+                                    "127.0.0.1:" + search, false, Optional.empty())),
                     state.get().searchNodes());
             assertEquals(
                     new ClusterState.StoreState(StoreLayout.Kind.MEMORY, true, List.of()),
@@ -100,5 +105,14 @@ class ClusterStatusTest {
         all.put("culver.mailbox.handover-time", "0s");
         all.put("culver.search.target", "127.0.0.1:" + search);
         return CulverServer.start(Settings.of(all));
+    }
+
+    private static ClusterState.MailboxNode ready(int port, boolean isAsked) {
+        return new ClusterState.MailboxNode(
+                "127.0.0.1:" + port,
+                ClusterState.Readiness.READY,
+                100,
+                isAsked,
+                Optional.of(Version.OWN));
     }
 }

@@ -201,7 +201,9 @@ class MtaLoginsTest {
 
     private String addAppPassword(AppPassword.Terms terms) {
         return TextForms.format(
-                operations().run(AddAppPassword.of(new LoginName(ADA), terms)).password());
+                operations()
+                        .run(AddAppPassword.of(new LoginName(ADA), terms, Optional.empty()))
+                        .password());
     }
 
     @Test

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the part of docs/backup.md for clusters word for word, and with bad input. Two accounts
  * have their mail in a bucket.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 5)
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
     private static final List<String> MAILBOXES = List.of("INBOX", "Archive");

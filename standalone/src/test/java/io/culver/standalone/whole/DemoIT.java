@@ -49,7 +49,7 @@ class DemoIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
     void printsTheSamePasswordWithTheSameData(@TempDir Path data)
             throws IOException, InterruptedException {
         String first = passwordLine(data);

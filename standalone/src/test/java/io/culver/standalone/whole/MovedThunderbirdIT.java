@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  * An account moves from an embedded store to Cassandra while Thunderbird has it open, as {@code
  * docs/moving.md} describes it. Thunderbird goes on with the new server, and loads only new mail.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 3)
+@Proof(group = ProofGroup.CLIENTS, minutes = 2)
 class MovedThunderbirdIT {
     private static final int MESSAGES =
             Integer.getInteger("moved.messages", ProofSize.of(200, 2_000));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A front end finds new nodes behind a DNS name, even if Java's security settings cache addresses
  * for ever.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT) // mostly waits
 class NameLookupsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

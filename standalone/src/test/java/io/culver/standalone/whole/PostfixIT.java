@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,8 +105,8 @@ class PostfixIT {
             var operations = new OperationsClient(client.channel());
             var ada = new LoginName("ada@example.org");
             var name = new ScriptName("main");
-            operations.run(new PutScript(ada, name, new ScriptText(script)));
-            operations.run(new ActivateScript(ada, name));
+            operations.run(new PutScript(ada, name, new ScriptText(script), Optional.empty()));
+            operations.run(new ActivateScript(ada, name, Optional.empty()));
         }
     }
 

@@ -159,7 +159,7 @@ class SendingIT {
             var terms = new AppPassword.Terms(access.name(), Optional.empty(), List.of(), access);
             return TextForms.format(
                     new OperationsClient(client.channel())
-                            .run(AddAppPassword.of(new LoginName(ADA), terms))
+                            .run(AddAppPassword.of(new LoginName(ADA), terms, Optional.empty()))
                             .password());
         }
     }
@@ -258,7 +258,7 @@ class SendingIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
     void aThousandWrongPasswordsAreHeldBackAndTheUserIsNot() throws Exception {
         String user = "alan@example.org";
         page.addAccount(user);
@@ -302,7 +302,7 @@ class SendingIT {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 3)
+    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
     void thunderbirdSends() throws IOException, InterruptedException {
         ImapFrontend imap = culver.frontend().orElseThrow();
         var runner =

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Thunderbird knows an account below {@code INBOX.} from a server without UTF8=ACCEPT. Then a
  * server with the standard settings has it, where only the account has that form.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 3)
+@Proof(group = ProofGroup.CLIENTS, minutes = 2)
 class ThunderbirdNamesIT {
     private static final int SKIPPED = 77;
 

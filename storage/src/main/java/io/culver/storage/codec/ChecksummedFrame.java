@@ -32,6 +32,12 @@ public final class ChecksummedFrame {
      */
     private static final byte EXTENDED = 2;
 
+    /**
+     * The format of roots with later lives. Earlier versions would take the skipped numbers for
+     * damage.
+     */
+    private static final byte WITH_LIVES = 3;
+
     private static final String NEWER =
             "Stored data were written by a newer version: upgrade this node";
 
@@ -52,6 +58,11 @@ public final class ChecksummedFrame {
     /** Encodes a checkpoint object with annotations or access control lists. */
     public static Octets sealExtended(MessageLite message, long... place) {
         return seal(EXTENDED, message, place);
+    }
+
+    /** Encodes the root of an account that has had several lives. */
+    public static Octets sealWithLives(MessageLite message, long... place) {
+        return seal(WITH_LIVES, message, place);
     }
 
     /** Puts a message that is encoded already into a frame. */
@@ -107,7 +118,7 @@ public final class ChecksummedFrame {
         if (frame.getInt(CRC_AT) != crc(frame, place)) {
             throw corruption("Stored data are damaged");
         }
-        if (frame.get(0) != FORMAT && frame.get(0) != EXTENDED) {
+        if (frame.get(0) < FORMAT || frame.get(0) > WITH_LIVES) {
             throw newer();
         }
         return frame.slice(HEADER, frame.remaining() - HEADER);

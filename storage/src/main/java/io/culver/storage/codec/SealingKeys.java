@@ -43,6 +43,10 @@ public final class SealingKeys {
         return parse(List.of(), new SecureRandom());
     }
 
+    public boolean isEmpty() {
+        return keys.isEmpty();
+    }
+
     /**
      * Seals a value; returns it unchanged if there are no keys.
      *

@@ -40,6 +40,7 @@ public final class EmbeddedBackup implements StoreBackup {
             if (needsBucket.isSet()) { // maybe only since the copy began
                 DataDirectory.create(part, database.hasLatestFormat(), true);
             }
+            PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);
         } catch (IOException e) {
             discard(part);

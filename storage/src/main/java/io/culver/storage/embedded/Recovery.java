@@ -22,12 +22,17 @@ import org.slf4j.LoggerFactory;
 public final class Recovery implements LostChanges {
     private static final Logger log = LoggerFactory.getLogger(Recovery.class);
 
+    /** The file that a backup has until its first start. */
+    static final String BACKUP = "BACKUP";
+
     private final Path directory;
     private final Path accepted;
+    private final Path backup;
 
     public Recovery(Path directory) {
         this.directory = directory;
         this.accepted = directory.resolve("RESYNC");
+        this.backup = directory.resolve(BACKUP);
     }
 
     /** Locks the directory, repairs what a crash has left, and opens the database. */
@@ -67,7 +72,7 @@ public final class Recovery implements LostChanges {
 
     /** Accepts the loss, so that the next start succeeds. */
     public void accept() throws IOException {
-        if (!exist()) {
+        if (Files.notExists(accepted)) {
             PrivateFiles.write(accepted, "");
         }
     }
@@ -84,7 +89,7 @@ public final class Recovery implements LostChanges {
             return;
         }
         Inspection.Loss loss = found.loss().get();
-        if (loss.needsDecision() && !exist()) {
+        if (loss.needsDecision() && Files.notExists(accepted)) {
             throw new UnusableStoreException(
                     "the store is damaged: "
                             + consequence(loss)
@@ -126,13 +131,19 @@ public final class Recovery implements LostChanges {
 
     @Override
     public boolean exist() {
-        return Files.exists(accepted);
+        return Files.exists(accepted) || isBackup();
+    }
+
+    @Override
+    public boolean isBackup() {
+        return Files.exists(backup);
     }
 
     @Override
     public void forget() {
         try {
-            Files.delete(accepted);
+            Files.deleteIfExists(accepted);
+            Files.deleteIfExists(backup);
             DurableFiles.syncName(accepted);
         } catch (IOException e) {
             throw DataDirectory.unusable(directory, e);

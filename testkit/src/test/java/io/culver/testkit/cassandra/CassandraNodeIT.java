@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /**
  * A node has the right configuration, and keeps acknowledged writes after a stop and after SIGKILL.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 3)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 final class CassandraNodeIT {
     private static CassandraNode node;
 

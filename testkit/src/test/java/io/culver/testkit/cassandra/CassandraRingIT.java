@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** A cluster of three nodes still executes conditional writes after one node was killed. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 4)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
 final class CassandraRingIT {
 
     @Test

@@ -4,24 +4,27 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.proto.IdCodec;
 import io.culver.proto.Responses;
 import io.culver.proto.client.ServiceCalls;
+import io.culver.proto.mailbox.v1.AccountBeginning;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.proto.mailbox.v1.CheckAccountResponse;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.proto.mailbox.v1.ReadAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountRequest;
+import io.culver.proto.mailbox.v1.ReleaseAccountResponse;
 import io.culver.proto.mailbox.v1.WriteAccountResponse;
 import io.grpc.Status;
-import io.grpc.StatusException;
-import io.grpc.stub.BlockingClientCall;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The calls of {@code account move}, {@code pack} and {@code unpack}, which copy whole accounts.
@@ -31,6 +34,29 @@ public final class AccountMoves {
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
 
     private final ServiceConnection client;
+
+    /**
+     * What the operator allows an account that arrives.
+     *
+     * @param replaces whether a deleted account with its id is given up, even if that loses changes
+     * @param keepsRights whether it keeps acts-for-others, and its shares with groups and everybody
+     */
+    public record Terms(boolean replaces, boolean keepsRights) {
+        public static final String REPLACE =
+                "Gives up this account as it was deleted there, even if it has later mail.";
+        public static final String KEEP_RIGHTS =
+                "Keeps acts-for-others, and shares with groups and anyone. They then hold for the users of the new place.";
+    }
+
+    /** A file that can be read more than once. */
+    public interface Opener {
+        InputStream open() throws IOException;
+    }
+
+    /** Passes on the parts of an account. */
+    private interface Parts<E extends Exception> {
+        void sendTo(Consumer<AccountParts> out) throws E;
+    }
 
     public AccountMoves(ServiceConnection client) {
         this.client = client;
@@ -51,16 +77,92 @@ public final class AccountMoves {
     }
 
     /**
-     * Adds the account of a {@link PackedAccount}, whole or not at all.
+     * Adds the account of a {@link PackedAccount}, whole or not at all. It begins a new life.
      *
      * @param file its name, for errors
+     * @return the rights that were dropped, in words
      */
-    public void unpack(InputStream from, String file, LongConsumer progress) throws IOException {
-        try (Arrival arrival = write()) {
-            PackedAccount.read(
-                    from, file, Long.MAX_VALUE, new MessageCount(progress).andThen(arrival::write));
-            arrival.finish();
+    public List<String> unpack(Opener from, String file, Terms terms, LongConsumer progress)
+            throws IOException {
+        Parts<IOException> whole =
+                out -> {
+                    try (InputStream in = from.open()) {
+                        PackedAccount.read(in, file, Long.MAX_VALUE, out);
+                    }
+                };
+        AccountBeginning.Builder beginning;
+        try (InputStream in = from.open()) {
+            beginning = PackedAccount.beginning(in, file).toBuilder().setMayBeOutdated(true);
         }
+        AccountBeginning agreed = agree(beginning, terms, whole);
+        try (ArrivalCall<WriteAccountResponse> arrival =
+                new ArrivalCall<>(streams().writeAccount())) {
+            whole.sendTo(new MessageCount(progress).andThen(it -> arrival.write(with(agreed, it))));
+            return arrival.finish().getDroppedList();
+        }
+    }
+
+    /**
+     * Returns the beginning with which the account may arrive here. If a deleted account is in its
+     * way, the service first checks all but the messages, as it must remove that one to write this.
+     */
+    private <E extends Exception> AccountBeginning agree(
+            AccountBeginning.Builder beginning, Terms terms, Parts<E> whole) throws E {
+        AccountParts first =
+                AccountParts.newBuilder()
+                        .setBeginning(
+                                beginning
+                                        .setKeepsRights(terms.keepsRights())
+                                        .clearReplacesDeleted())
+                        .build();
+        try {
+            if (check(out -> out.accept(first)).getDeleted() == 0) {
+                return beginning.build();
+            }
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw e;
+            }
+            return beginning.build(); // a service of an earlier version
+        }
+        var hasEnd = new AtomicBoolean();
+        CheckAccountResponse found =
+                check(out -> {
+                    out.accept(first);
+                    whole.sendTo(it -> {
+                        hasEnd.compareAndSet(false, it.hasEnd());
+                        out.accept(it.toBuilder().clearBeginning().clearContents().build());
+                    });
+                });
+        if (!hasEnd.get()) {
+            throw new MailException(MailError.INVALID, "The end of the account is missing");
+        }
+        if (found.getDeleted() != 0 && !found.getContinuesDeleted() && !terms.replaces()) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS,
+                    "the account was deleted there, with changes that this state lacks: 'culver account undelete' restores it, and --replace gives it up for good");
+        }
+        return beginning.setReplacesDeleted(found.getDeleted()).build();
+    }
+
+    private <E extends Exception> CheckAccountResponse check(Parts<E> parts) throws E {
+        try (ArrivalCall<CheckAccountResponse> call = new ArrivalCall<>(streams().checkAccount())) {
+            parts.sendTo(call::write);
+            return call.finish();
+        }
+    }
+
+    /** Gives the service's or the file's beginning the agreed terms. */
+    private static AccountParts with(AccountBeginning agreed, AccountParts parts) {
+        return parts.hasBeginning()
+                ? parts.toBuilder()
+                        .setBeginning(
+                                parts.getBeginning().toBuilder()
+                                        .setMayBeOutdated(agreed.getMayBeOutdated())
+                                        .setKeepsRights(agreed.getKeepsRights())
+                                        .setReplacesDeleted(agreed.getReplacesDeleted()))
+                        .build()
+                : parts;
     }
 
     /**
@@ -69,16 +171,32 @@ public final class AccountMoves {
      * target may have the account. Can be repeated after every failure.
      *
      * @param progress gets the number of messages so far
+     * @return the rights that were dropped, in words
      */
-    public void moveTo(ServiceConnection target, LoginName login, LongConsumer progress) {
+    public List<String> moveTo(
+            ServiceConnection target, LoginName login, Terms terms, LongConsumer progress) {
         if (isAt(target, login)) {
-            return;
+            return List.of();
         }
-        try (Arrival arrival = new AccountMoves(target).write()) {
+        var there = new AccountMoves(target);
+        AccountBeginning agreed =
+                there.agree(
+                        AccountBeginning.newBuilder()
+                                .setAccountId(IdCodec.encode(client.findAccount(login))),
+                        terms,
+                        out -> {
+                            var _ =
+                                    read(
+                                            ReadAccountRequest.newBuilder().setWhole(true),
+                                            login,
+                                            out);
+                        });
+        try (ArrivalCall<WriteAccountResponse> arrival =
+                new ArrivalCall<>(there.streams().writeAccount())) {
             var rest = ReadAccountRequest.newBuilder();
             Consumer<AccountParts> both =
                     new MessageCount(progress)
-                            .andThen(arrival::write)
+                            .andThen(parts -> arrival.write(with(agreed, parts)))
                             .andThen(parts ->
                                     parts.getObjectsList()
                                             .forEach(it -> rest.addKnownObjects(it.getObjectId())));
@@ -95,7 +213,7 @@ public final class AccountMoves {
                                     hasEnd.compareAndSet(false, parts.hasEnd());
                                     both.accept(parts);
                                 });
-                arrival.finish();
+                return arrival.finish().getDroppedList();
             } catch (MailException failure) {
                 // An earlier attempt that held the account may have succeeded.
                 boolean isRefused =
@@ -152,10 +270,27 @@ public final class AccountMoves {
         return ServiceCalls.change(() -> calls().holdAccount(request)).getWasHeld();
     }
 
-    /** Makes an account accept changes again after it was moved, or a move was interrupted. */
-    public void release(LoginName login) {
-        var request = ReleaseAccountRequest.newBuilder().setLogin(login.value()).build();
-        var _ = ServiceCalls.change(() -> calls().releaseAccount(request));
+    /**
+     * Makes an account accept changes again after it was moved, or a move was interrupted. Its
+     * users may have worked at the other service, so it begins a new life.
+     *
+     * @return false if it follows another server, and so still accepts none
+     */
+    public boolean cancel(LoginName login) {
+        return !release(login, true).getFollows();
+    }
+
+    private void release(LoginName login) {
+        var _ = release(login, false);
+    }
+
+    private ReleaseAccountResponse release(LoginName login, boolean wasElsewhere) {
+        var request =
+                ReleaseAccountRequest.newBuilder()
+                        .setLogin(login.value())
+                        .setWasElsewhere(wasElsewhere)
+                        .build();
+        return ServiceCalls.change(() -> calls().releaseAccount(request));
     }
 
     private AccountMovesGrpc.AccountMovesBlockingStub calls() {
@@ -182,62 +317,5 @@ public final class AccountMoves {
                     }
                 });
         return until[0];
-    }
-
-    /** Begins to write an account. */
-    private Arrival write() {
-        return new Arrival(streams().writeAccount());
-    }
-
-    /** An account that is being written. It exists only after {@link #finish}. */
-    private static final class Arrival implements AutoCloseable {
-        private final BlockingClientCall<AccountParts, WriteAccountResponse> call;
-        private boolean isOver;
-
-        private Arrival(BlockingClientCall<AccountParts, WriteAccountResponse> call) {
-            this.call = call;
-        }
-
-        /** Writes the next parts. Waits while the service is busy with earlier ones. */
-        void write(AccountParts parts) {
-            try {
-                if (!call.write(parts)) {
-                    var _ = read(); // throws the reason
-                }
-            } catch (StatusException e) {
-                throw ServiceCalls.changeFailed(e);
-            } catch (InterruptedException e) {
-                throw ServiceCalls.interrupted(call);
-            }
-        }
-
-        /** Waits until users can log in. After OUTCOME_UNKNOWN, they may be able to. */
-        void finish() {
-            call.halfClose();
-            try {
-                if (read() == null) {
-                    throw new MailException(
-                            MailError.OUTCOME_UNKNOWN,
-                            "the service ended the call without a response");
-                }
-            } catch (StatusException e) {
-                throw ServiceCalls.changeFailed(e);
-            } catch (InterruptedException e) {
-                throw ServiceCalls.interrupted(call);
-            }
-        }
-
-        private @Nullable WriteAccountResponse read() throws StatusException, InterruptedException {
-            isOver = true;
-            return call.read();
-        }
-
-        /** Gives up an account that is incomplete. */
-        @Override
-        public void close() {
-            if (!isOver) {
-                call.cancel("the account is incomplete", Status.CANCELLED.asException());
-            }
-        }
     }
 }

@@ -102,14 +102,18 @@ public final class PackedAccount {
 
     /** Reads only the beginning. Fails as {@link #read}. */
     public static Owner owner(InputStream from, String file) throws IOException {
+        AccountBeginning first = beginning(from, file);
+        return new Owner(
+                IdCodec.accountId(first.getAccountId()), NameCodec.loginName(first.getNames(0)));
+    }
+
+    static AccountBeginning beginning(InputStream from, String file) throws IOException {
         List<AccountBeginning> first = new ArrayList<>();
         read(from, file, 1, it -> first.add(it.getBeginning()));
         if (first.isEmpty() || first.getFirst().getNamesCount() == 0) {
             throw damaged(file);
         }
-        return new Owner(
-                IdCodec.accountId(first.getFirst().getAccountId()),
-                NameCodec.loginName(first.getFirst().getNames(0)));
+        return first.getFirst();
     }
 
     /**

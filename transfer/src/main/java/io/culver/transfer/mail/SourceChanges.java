@@ -11,6 +11,7 @@ import io.culver.model.MailboxSnapshot;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.transfer.grpc.AccountMail;
+import io.culver.transfer.grpc.LogEnd;
 import io.culver.transfer.grpc.ServiceConnection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,6 +31,8 @@ import java.util.random.RandomGenerator;
  * that the owner has moved out of that mailbox stay as they are.
  */
 public final class SourceChanges {
+    private final ServiceConnection client;
+    private final AccountId account;
     private final AccountMail mail;
     private final ImportedFolders folders;
 
@@ -38,8 +41,15 @@ public final class SourceChanges {
      */
     public SourceChanges(
             ServiceConnection client, AccountId account, MailboxName root, RandomGenerator random) {
+        this.client = client;
+        this.account = account;
         this.mail = new AccountMail(client.channel(), account, random);
         this.folders = new ImportedFolders(mail, root);
+    }
+
+    /** See {@link LogEnd#read}. */
+    public Optional<LogEnd> logEnd() {
+        return LogEnd.read(client, account);
     }
 
     /**

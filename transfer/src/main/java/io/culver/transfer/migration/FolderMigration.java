@@ -101,7 +101,7 @@ final class FolderMigration {
             throws IOException {
         Map<Uid, RemoteMessage> listed = new LinkedHashMap<>();
         long uidValidity = remote.requestWithRetries(connection -> list(connection, listed));
-        MigratedMessages migrated = MigratedMessages.read(record);
+        MigratedMessages migrated = MigratedMessages.read(record, changes::logEnd);
         List<RemoteMessage> fresh = new ArrayList<>();
         Set<MigratedMessages.Entry> unlisted = new HashSet<>(migrated.entries());
         known = 0;
@@ -173,10 +173,12 @@ final class FolderMigration {
 
     static List<List<RemoteMessage>> batches(List<RemoteMessage> messages) {
         List<List<RemoteMessage>> batches = new ArrayList<>();
-        long octets = BATCH_OCTETS_MAX;
+        long octets = 0;
         for (RemoteMessage message : messages) {
             octets += message.size();
-            if (octets > BATCH_OCTETS_MAX || batches.getLast().size() == BATCH_MESSAGES_MAX) {
+            if (batches.isEmpty()
+                    || octets > BATCH_OCTETS_MAX
+                    || batches.getLast().size() == BATCH_MESSAGES_MAX) {
                 batches.add(new ArrayList<>());
                 octets = message.size();
             }

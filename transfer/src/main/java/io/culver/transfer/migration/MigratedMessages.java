@@ -4,7 +4,9 @@ import io.culver.file.DurableFiles;
 import io.culver.model.Flag;
 import io.culver.model.Flags;
 import io.culver.model.InternalDate;
+import io.culver.model.ModSeq;
 import io.culver.model.Uid;
+import io.culver.transfer.grpc.LogEnd;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,16 +19,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * The record of the messages that have been imported from one folder: an append-only file with a
  * line for each message. Without it, messages that the owner has since deleted or moved here would
  * be imported again. If the file is lost, the next run compares contents instead.
+ *
+ * <p>Each batch of lines follows one with the account's last change at that time. A batch whose
+ * change the account has lost by a restore is ignored.
  */
 final class MigratedMessages {
     private static final String ADDED = "+";
     private static final String REMOVED = "-";
+    private static final String CHANGE = "@";
 
     /** Ends each line. A line without it was cut off when the process died, and is ignored. */
     private static final String END = ".";
@@ -34,26 +41,40 @@ final class MigratedMessages {
     private final Path file;
     private final Map<Key, Entry> entries = new HashMap<>();
 
-    private MigratedMessages(Path file) {
+    private final Supplier<Optional<LogEnd>> log;
+
+    /** While the file is read: the change of the present batch. */
+    private Optional<ModSeq> batch = Optional.empty();
+
+    private MigratedMessages(Path file, Supplier<Optional<LogEnd>> log) {
+        this.log = log;
         this.file = file;
     }
 
-    static MigratedMessages read(Path file) throws IOException {
-        var migrated = new MigratedMessages(file);
+    static MigratedMessages read(Path file, Supplier<Optional<LogEnd>> log) throws IOException {
+        var migrated = new MigratedMessages(file, log);
         if (Files.exists(file)) {
+            Optional<LogEnd> end = log.get();
             try (Stream<String> lines = Files.lines(file, StandardCharsets.ISO_8859_1)) {
-                lines.forEach(migrated::parse);
+                lines.forEach(it -> migrated.parse(it, end));
             }
         }
         return migrated;
     }
 
-    private void parse(String line) {
+    private void parse(String line, Optional<LogEnd> end) {
         String[] words = line.split(" ", -1);
         if (!words[words.length - 1].equals(END)) {
             return;
         }
         try {
+            if (words[0].equals(CHANGE)) {
+                batch = Optional.of(new ModSeq(Long.parseLong(words[1])));
+                return;
+            }
+            if (end.filter(it -> !it.has(batch)).isPresent()) {
+                return;
+            }
             var key = new Key(Long.parseLong(words[1]), new Uid(Long.parseLong(words[2])));
             if (words[0].equals(REMOVED)) {
                 entries.remove(key);
@@ -107,9 +128,13 @@ final class MigratedMessages {
      */
     void add(List<Entry> fresh, List<Entry> outdated) throws IOException {
         boolean isNew = !Files.exists(file);
+        Optional<LogEnd> end = fresh.isEmpty() && outdated.isEmpty() ? Optional.empty() : log.get();
         try (BufferedWriter out =
                 Files.newBufferedWriter(
                         file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            if (end.isPresent()) {
+                out.write("\n" + CHANGE + " " + end.get().last().value() + " " + END);
+            }
             for (Entry each : outdated) {
                 entries.remove(each.key);
                 out.write("\n" + REMOVED + " " + each.key + " " + END);

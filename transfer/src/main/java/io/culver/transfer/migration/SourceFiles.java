@@ -6,9 +6,10 @@ import io.culver.model.LoginName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -49,13 +50,19 @@ public record SourceFiles(Path records) implements SourceRecords {
         Migrations.deleteRecords(records, account);
     }
 
-    @Override
-    public List<LoginName> accounts() throws IOException {
-        List<LoginName> all = new ArrayList<>();
+    /** The accounts that have a record, with their names at that time. */
+    public Map<AccountId, LoginName> accounts() throws IOException {
+        Map<AccountId, LoginName> all = new HashMap<>();
         try (Stream<Path> directories =
                 Files.isDirectory(records) ? Files.list(records) : Stream.of()) {
             for (Path directory : directories.toList()) {
-                read(directory).ifPresent(it -> all.add(it.account().here()));
+                read(directory)
+                        .ifPresent(it ->
+                                all.put(
+                                        new AccountId(
+                                                UUID.fromString(
+                                                        String.valueOf(directory.getFileName()))),
+                                        it.account().here()));
             }
         }
         return all;

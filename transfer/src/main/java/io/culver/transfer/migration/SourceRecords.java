@@ -1,9 +1,7 @@
 package io.culver.transfer.migration;
 
 import io.culver.model.AccountId;
-import io.culver.model.LoginName;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 
 /** The sources of the accounts that follow another server, from their import to their opening. */
@@ -14,7 +12,4 @@ public interface SourceRecords {
 
     /** Also deletes the other records of imports into the account. */
     void delete(AccountId account) throws IOException;
-
-    /** The accounts that have a record, by their names at that time. */
-    List<LoginName> accounts() throws IOException;
 }

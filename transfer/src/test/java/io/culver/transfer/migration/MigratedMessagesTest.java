@@ -26,15 +26,15 @@ class MigratedMessagesTest {
     @Test
     void keepsTheCompleteLinesOfATruncatedFile() throws IOException {
         Path whole = folder.resolve("whole");
-        MigratedMessages migrated = MigratedMessages.read(whole);
+        MigratedMessages migrated = MigratedMessages.read(whole, Optional::empty);
         migrated.add(List.of(entry(12), entry(123)), List.of());
         migrated.add(List.of(entry(1234)), List.of(entry(123)));
         String text = Files.readString(whole);
 
         for (int length = 0; length <= text.length(); length++) {
             Path cut = Files.writeString(folder.resolve("cut"), text.substring(0, length));
-            MigratedMessages.read(cut).add(List.of(entry(5)), List.of());
-            MigratedMessages again = MigratedMessages.read(cut);
+            MigratedMessages.read(cut, Optional::empty).add(List.of(entry(5)), List.of());
+            MigratedMessages again = MigratedMessages.read(cut, Optional::empty);
             assertTrue(again.find(VALIDITY, message(5)).isPresent(), "cut at " + length);
             assertEquals(
                     text.substring(0, length)
@@ -52,7 +52,7 @@ class MigratedMessagesTest {
 
     @Test
     void findsAMessageOnlyIfSizeAndDateMatch() throws IOException {
-        MigratedMessages migrated = MigratedMessages.read(folder.resolve("some"));
+        MigratedMessages migrated = MigratedMessages.read(folder.resolve("some"), Optional::empty);
         migrated.add(List.of(entry(1)), List.of());
         assertEquals(Optional.of(entry(1)), migrated.find(VALIDITY, message(1)));
         assertEquals(Optional.empty(), migrated.find(VALIDITY + 1, message(1)));
@@ -68,10 +68,10 @@ class MigratedMessagesTest {
         assumeTrue(mounted.isPresent(), "needs root, to mount a file system");
         try (PowerCutDisk disk = mounted.get()) {
             Path file = disk.root().resolve("record");
-            MigratedMessages.read(file).add(List.of(entry(1)), List.of());
-            MigratedMessages.read(file).add(List.of(entry(2)), List.of());
+            MigratedMessages.read(file, Optional::empty).add(List.of(entry(1)), List.of());
+            MigratedMessages.read(file, Optional::empty).add(List.of(entry(2)), List.of());
             disk.cutPower();
-            assertEquals(2, MigratedMessages.read(file).entries().size());
+            assertEquals(2, MigratedMessages.read(file, Optional::empty).entries().size());
         }
     }
 

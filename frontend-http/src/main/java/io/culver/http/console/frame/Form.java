@@ -51,6 +51,12 @@ public record Form(Map<String, List<String>> fields, ZoneId zone) {
         return Optional.of(entered(name)).filter(it -> !it.isEmpty()).map(Secret::of);
     }
 
+    /** The fields of the template {@code proof}: the user's password, and behind it their code. */
+    public Optional<Secret> proof() {
+        return secret("present")
+                .map(_ -> Secret.of(entered("present") + entered("present-code").replace(" ", "")));
+    }
+
     /** A value of one of the {@link TextForms}, with any spaces around it. */
     public <T> Optional<T> optional(String name, Class<T> type) {
         return Optional.of(entered(name))

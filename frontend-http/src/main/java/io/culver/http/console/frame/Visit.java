@@ -17,6 +17,7 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.OperationType;
 import io.culver.operations.api.Right;
 import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.login.ShowSecondFactor;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -152,6 +153,11 @@ public final class Visit {
 
     public boolean isOwn() {
         return ownAccount().isPresent() && otherAccount().isEmpty();
+    }
+
+    /** Whether the caller's own password needs a one-time code. */
+    public boolean hasCodes() {
+        return ownAccount().filter(it -> run(new ShowSecondFactor(it)).codes()).isPresent();
     }
 
     public boolean has(Right right) {

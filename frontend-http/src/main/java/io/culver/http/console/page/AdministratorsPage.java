@@ -38,7 +38,7 @@ final class AdministratorsPage {
     private static Response add(Visit visit) {
         Form form = visit.form();
         var add =
-                new AddAdministrator(
+                AddAdministrator.of(
                         form.requiredTyped("name", LoginName::new),
                         form.typed("domains", AdministratorsPage::domains).orElse(List.of()),
                         form.has("support"),
@@ -56,10 +56,11 @@ final class AdministratorsPage {
     }
 
     private static Response remove(Visit visit) {
-        var _ =
-                visit.run(
-                        new RemoveAdministrator(
-                                visit.form().required("administrator", LoginName.class)));
-        return visit.done("/administrators", "administrator-removed");
+        var remove =
+                new RemoveAdministrator(
+                        visit.form().required("administrator", LoginName.class), false);
+        boolean leavesReceivers = !visit.run(remove).receivers().isEmpty();
+        return visit.done(
+                "/administrators", leavesReceivers ? "receivers-left" : "administrator-removed");
     }
 }

@@ -40,7 +40,8 @@ final class AppPasswordsPage {
                         form.date("expires").map(it -> it.atStartOfDay(form.zone()).toInstant()),
                         List.of(),
                         form.required("access", AppPassword.Access.class));
-        Secret password = visit.run(AddAppPassword.of(visit.account(), terms)).password();
+        Secret password =
+                visit.run(AddAppPassword.of(visit.account(), terms, form.proof())).password();
         return visit.show(
                 "app-password-added",
                 Map.of("name", terms.name(), "password", TextForms.format(password)));

@@ -55,7 +55,8 @@ final class FiltersPage {
                                 form.has("markRead"),
                                 form.has("flag"),
                                 form.has("discard"),
-                                form.text("forward")));
+                                form.text("forward"),
+                                form.proof()));
         return visit.done("/filters", "saved");
     }
 

@@ -4,6 +4,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
+import io.culver.operations.access.ShowAccessTrail;
 import io.culver.operations.past.GiveConsent;
 import io.culver.operations.past.HistoryChange;
 import io.culver.operations.past.ShowConsent;
@@ -28,11 +29,13 @@ final class HistoryPage {
                 "history",
                 Map.of(
                         "changes",
-                                changes(
-                                        visit,
-                                        visit.form().optional("after", String.class),
-                                        Listing.SIZE),
-                        "consent", visit.run(new ShowConsent(visit.account()))));
+                        changes(visit, visit.form().optional("after", String.class), Listing.SIZE),
+                        "access",
+                        visit.may(ShowAccessTrail.class)
+                                ? visit.run(new ShowAccessTrail(visit.account())).changes()
+                                : List.of(),
+                        "consent",
+                        visit.run(new ShowConsent(visit.account()))));
     }
 
     /** The latest first. */

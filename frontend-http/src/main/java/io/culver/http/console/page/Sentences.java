@@ -4,6 +4,7 @@ import gg.jte.Content;
 import io.culver.http.console.text.Words;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.operations.access.AccessTrail;
 import io.culver.operations.api.PrivateText;
 import io.culver.operations.past.ChangeAuthor;
 import io.culver.operations.past.HistoryChange;
@@ -22,6 +23,20 @@ public record Sentences(Words words) {
         Content device =
                 by.address().map(it -> words.say("by.address", program, it)).orElse(program);
         return by.guest() ? words.say("by.guest", device, name) : words.say("by.login", device);
+    }
+
+    public Content author(AccessTrail.Step step) {
+        ChangeAuthor.Kind kind =
+                step.by().isEmpty()
+                        ? ChangeAuthor.Kind.OPERATOR
+                        : step.byUser() ? ChangeAuthor.Kind.USER : ChangeAuthor.Kind.ADMINISTRATOR;
+        Content by = words.say(Words.key("by", kind), step.by().<Object>map(it -> it).orElse(""));
+        return step.address().map(it -> words.say("by.address", by, it)).orElse(by);
+    }
+
+    public Content change(AccessTrail.Step step) {
+        Content done = words.say(Words.key("access", step.kind()));
+        return step.detail().map(it -> words.say("access.detail", done, it)).orElse(done);
     }
 
     public Content program(String id) {

@@ -96,7 +96,8 @@ public final class SharingPage {
                                 visit.account(),
                                 visit.form().required("mailbox", MailboxName.class),
                                 with,
-                                rights));
+                                rights,
+                                visit.form().proof()));
         return visit.done("/sharing", "saved");
     }
 }

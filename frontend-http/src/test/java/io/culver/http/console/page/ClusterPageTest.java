@@ -55,11 +55,17 @@ class ClusterPageTest {
                                 false,
                                 List.of(
                                         new ClusterState.MailboxNode(
-                                                "m1", Readiness.READY, 100, true),
+                                                "m1", Readiness.READY, 100, true, Optional.empty()),
                                         new ClusterState.MailboxNode(
-                                                "m2", Readiness.JOINING, 40, false)),
-                                List.of(new ClusterState.SearchNode("s1", true)),
-                                List.of(new ClusterState.FrontEnd("f1", true, Optional.of(1200L))),
+                                                "m2",
+                                                Readiness.JOINING,
+                                                40,
+                                                false,
+                                                Optional.empty())),
+                                List.of(new ClusterState.SearchNode("s1", true, Optional.empty())),
+                                List.of(
+                                        new ClusterState.FrontEnd(
+                                                "f1", true, Optional.of(1200L), Optional.empty())),
                                 new ClusterState.StoreState(
                                         StoreLayout.Kind.CASSANDRA,
                                         true,
@@ -69,6 +75,7 @@ class ClusterPageTest {
                                 Optional.of(
                                         new ClusterState.BucketState(
                                                 List.of("old-mail"), Optional.empty())),
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()));
         for (String part :

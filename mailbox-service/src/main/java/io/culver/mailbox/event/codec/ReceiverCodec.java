@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.culver.mailbox.event.domain.EventKind;
 import io.culver.mailbox.event.domain.EventReceiver;
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.proto.storage.v1.ReceiversProto;
@@ -30,6 +31,8 @@ public final class ReceiverCodec {
                         .setKey(ByteString.copyFrom(receiver.key().reveal()))
                         .setAdded(receiver.added().toEpochMilli())
                         .setIsRemoved(receiver.isRemoved())
+                        .setOwner(receiver.owner().map(EventReceiver.Owner::key).orElse(""))
+                        .setOwnerName(receiver.owner().map(it -> it.name().value()).orElse(""))
                         .build());
     }
 
@@ -49,7 +52,11 @@ public final class ReceiverCodec {
                                 present(it.getAddress()).map(URI::create),
                                 Secret.of(it.getKey().toByteArray()),
                                 Instant.ofEpochMilli(it.getAdded()),
-                                it.getIsRemoved()));
+                                it.getIsRemoved(),
+                                present(it.getOwner())
+                                        .map(key ->
+                                                new EventReceiver.Owner(
+                                                        key, new LoginName(it.getOwnerName())))));
     }
 
     private static Optional<String> present(String text) {

@@ -1,6 +1,7 @@
 package io.culver.mailbox.event.domain;
 
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import java.net.URI;
 import java.time.Instant;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
  * @param address absent if it fetches its events
  * @param key signs the calls to its address
  * @param isRemoved whether its positions are being deleted
+ * @param owner absent for the operator, and if a version before 0.4 has added it
  */
 public record EventReceiver(
         Name name,
@@ -23,7 +25,8 @@ public record EventReceiver(
         Optional<URI> address,
         Secret key,
         Instant added,
-        boolean isRemoved) {
+        boolean isRemoved,
+        Optional<Owner> owner) {
     /**
      * Identifies a receiver. Each domain has names of its own.
      *
@@ -45,6 +48,13 @@ public record EventReceiver(
         }
     }
 
+    /**
+     * The administrator who added it.
+     *
+     * @param key identifies them, also after their name was given to another
+     */
+    public record Owner(String key, LoginName name) {}
+
     /** Why it did not get events. */
     public record Failure(Instant time, String reason) {}
 
@@ -53,6 +63,6 @@ public record EventReceiver(
     }
 
     public EventReceiver removed() {
-        return new EventReceiver(name, number, kinds, address, key, added, true);
+        return new EventReceiver(name, number, kinds, address, key, added, true, owner);
     }
 }

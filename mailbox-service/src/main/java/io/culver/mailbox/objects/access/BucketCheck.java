@@ -3,6 +3,7 @@ package io.culver.mailbox.objects.access;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.objects.domain.Installation;
 import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
@@ -31,6 +32,7 @@ final class BucketCheck {
 
     private final List<Bucket> buckets;
     private final ParcelRecords records;
+    private final StoreCopy copy;
     private final Duration keep;
     private final Clock clock;
     private final RandomGenerator random;
@@ -39,12 +41,14 @@ final class BucketCheck {
     BucketCheck(
             List<Bucket> buckets,
             ParcelRecords records,
+            StoreCopy copy,
             Duration keep,
             Clock clock,
             RandomGenerator random,
             Pause pause) {
         this.buckets = buckets;
         this.records = records;
+        this.copy = copy;
         this.keep = keep;
         this.clock = clock;
         this.random = random;
@@ -78,6 +82,12 @@ final class BucketCheck {
                         .map(it ->
                                 new Marks(it, read(it, BucketMark.ID), read(it, BucketMark.OWNER)))
                         .toList();
+        if (before.isEmpty()
+                && depth != Depth.ADOPTING
+                && found.stream().allMatch(it -> it.all().findAny().isEmpty())
+                && copy.since().isPresent()) {
+            throw new BucketException(buckets.getFirst(), BucketFault.COPY);
+        }
         Installation own = own(found);
         boolean isAdopting = depth == Depth.ADOPTING;
         int used =

@@ -2,6 +2,7 @@ package io.culver.mailbox.objects.access;
 
 import io.culver.mailbox.objects.domain.ObjectTimes;
 import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.storage.bucket.Bucket;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -47,7 +48,15 @@ public record ObjectEnvironment(
                                 i -> new MeteredBucket(config.buckets().get(i), i == 0, meters))
                         .toList();
         var records = new ParcelRecords(store.parcels(), random);
-        var check = new BucketCheck(buckets, records, config.times().keep(), clock, random, pause);
+        var check =
+                new BucketCheck(
+                        buckets,
+                        records,
+                        StoreCopy.of(store, clock),
+                        config.times().keep(),
+                        clock,
+                        random,
+                        pause);
         return new ObjectEnvironment(
                 config,
                 store,

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 
 /** Chooses the messages of an account that move now. */
 final class Choice {
@@ -51,8 +50,7 @@ final class Choice {
     NavigableSet<Long> partitions() {
         NavigableSet<Long> all = new TreeSet<>(survey.partitions());
         if (othersFrom < othersTo) {
-            LongStream.rangeClosed(othersFrom / Label.EMAILS, othersTo / Label.EMAILS)
-                    .forEach(all::add);
+            survey.partitions(othersFrom, othersTo).forEach(all::add);
         }
         return all;
     }

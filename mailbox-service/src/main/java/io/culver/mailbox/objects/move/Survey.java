@@ -6,6 +6,7 @@ import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.objects.domain.Label;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
+import io.culver.model.Lives;
 import io.culver.model.MessageRow;
 import java.time.Instant;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class Survey {
     private final NavigableMap<Long, Part> parts = new TreeMap<>();
 
     private final long nextEmail;
+    private final Lives lives;
 
     /** Times are seconds since 1970, and at least 1. */
     private static final class Part {
@@ -31,12 +33,13 @@ public final class Survey {
     }
 
     /** A survey without contents. */
-    public Survey(EmailId nextEmail) {
+    public Survey(EmailId nextEmail, Lives lives) {
+        this.lives = lives;
         this.nextEmail = nextEmail.value();
     }
 
     public static Survey of(AccountState state) {
-        var survey = new Survey(state.nextEmail());
+        var survey = new Survey(state.nextEmail(), state.lives());
         for (MailboxState mailbox : state.mailboxes()) {
             for (Segment segment : mailbox.messages().segments()) {
                 for (int i = 0; i < segment.count(); i++) {
@@ -71,6 +74,16 @@ public final class Survey {
 
     NavigableSet<Long> partitions() {
         return parts.navigableKeySet();
+    }
+
+    /** The partitions of the email ids in this range that no life has skipped. */
+    LongStream partitions(long from, long last) {
+        return lives.emailsBelow(last + 1).stream()
+                .filter(it -> it.to() > from)
+                .flatMapToLong(it ->
+                        LongStream.rangeClosed(
+                                Math.max(from, it.from()) / Label.EMAILS,
+                                (it.to() - 1) / Label.EMAILS));
     }
 
     /** Whether all email ids of a partition are reserved. */

@@ -78,6 +78,7 @@ final class AccountLogTable {
                 checkpoint_seq = :head, root_id = :root, floor_seq = :floor, status = :next, entry = null
             WHERE account_id = :account AND seq = 9223372036854775807
             IF head_seq = :expected AND head_hash = :expected_hash AND status = :status
+              AND root_id = :expected_root
             """;
     private static final String TRIM_IN_BATCH =
             """
@@ -241,7 +242,10 @@ final class AccountLogTable {
                         .setLong("expected", expected.seq().value())
                         .setUuid(
                                 "expected_hash", expected.hash().map(EntryHash::value).orElse(null))
-                        .setByte("status", expected.status().number());
+                        .setByte("status", expected.status().number())
+                        .setUuid(
+                                "expected_root",
+                                expected.checkpoint().map(it -> it.root().value()).orElse(null));
         return client.conditionally(
                 conditionalBatch(condition)
                         .addStatement(trim(account, next.floor().value()))

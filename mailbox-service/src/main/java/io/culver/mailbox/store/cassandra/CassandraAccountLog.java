@@ -135,7 +135,7 @@ final class CassandraAccountLog implements AccountLog {
         return switch (table.restart(account, expected, commit, next)) {
             case APPLIED -> true;
             case NOT_APPLIED ->
-                    next.isStill(
+                    next.isReachedBy(
                             table.head(account, LOCAL_SERIAL)
                                     .orElseThrow(CassandraAccountLog::noSuchAccount));
             case NOT_DONE, UNKNOWN -> throw CqlClient.unavailable();

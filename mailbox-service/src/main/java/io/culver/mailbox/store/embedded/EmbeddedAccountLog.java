@@ -165,7 +165,7 @@ final class EmbeddedAccountLog implements AccountLog {
                 () -> {
                     Head head = existing(account);
                     if (!expected.isStill(head)) {
-                        return next.isStill(head);
+                        return next.isReachedBy(head);
                     }
                     byte[] key = key(account, next.seq().value());
                     database.write(batch -> {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Account logs in memory. */
-final class MemoryAccountLog implements AccountLog {
+public final class MemoryAccountLog implements AccountLog {
     private final Map<AccountId, Log> logs = new ConcurrentHashMap<>();
 
     @Override
@@ -155,7 +155,7 @@ final class MemoryAccountLog implements AccountLog {
                 outline = Optional.empty();
                 head = next;
             }
-            return next.isStill(head);
+            return next.isReachedBy(head);
         }
 
         synchronized void setStatus(Head.Status expected, Head.Status next) {

@@ -142,7 +142,14 @@ class RestoredStoreIT {
     }
 
     private void repair(Instant begun, DeletionsMeanwhile deletions) {
-        new RestoredStore(store, store.accounts(), target.rows(), begun, Runnable::run)
+        new RestoredStore(
+                        store,
+                        store.accounts(),
+                        target.rows(),
+                        begun,
+                        Runnable::run,
+                        Clock.systemUTC(),
+                        new Random(1))
                 .repairAll(
                         deletions,
                         new RestoredStore.Listener() {

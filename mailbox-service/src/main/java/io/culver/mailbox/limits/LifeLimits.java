@@ -1,0 +1,29 @@
+package io.culver.mailbox.limits;
+
+import java.time.Instant;
+
+/** How far a new life of an account skips. ADR 0067 has the reasons. */
+public final class LifeLimits {
+    /** The time at which the clock's numbers are zero. They stay below 2^53 for 278 years. */
+    public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** Entries, email ids or mailbox ids that no account uses in a millisecond. */
+    public static final long NUMBERS_PER_MILLISECOND = 1024;
+
+    /** Skipped in any case, for clocks that differ. */
+    public static final long NUMBERS = 1 << 24;
+
+    /** By how much a new UIDVALIDITY exceeds the time: each new mailbox takes one value. */
+    public static final long UID_VALIDITIES = 100_000;
+
+    /** Beyond this many lives, a resync only renews UIDVALIDITY. Each takes 40 octets of a root. */
+    public static final int LIVES = 100;
+
+    /** Attempts to begin a life while others change the account. */
+    public static final int ATTEMPTS = 5;
+
+    /** Accounts that are in memory together while all begin a life. */
+    public static final int ACCOUNTS_AT_ONCE = 8;
+
+    private LifeLimits() {}
+}

@@ -1,0 +1,105 @@
+package io.culver.mailbox.peer;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.Store;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The mark of a store that was restored from a backup. The original may still run, so a marked
+ * store calls no receiver and no spam filter, and runs no task that waited in it. Thread-safe.
+ */
+public final class StoreCopy {
+    /** For operators. */
+    public static final String CONSEQUENCE =
+            "receivers, spam filter and earlier tasks wait until 'culver account resync --all' declares it the original";
+
+    /** How soon a node notices that another one has removed the mark. */
+    private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
+
+    private static final String SECTION = "store";
+    private static final String NAME = "copy";
+
+    private record Known(Optional<Instant> since, Instant time) {}
+
+    private final Registry registry;
+    private final Clock clock;
+
+    /** Null before the first read. */
+    private volatile @Nullable Known known;
+
+    public StoreCopy(Registry registry, Clock clock) {
+        this.registry = registry;
+        this.clock = clock;
+    }
+
+    /** Marks a store that no node uses yet. */
+    public void mark() {
+        declareOriginal();
+        var _ =
+                registry.add(
+                        new Registry.Row(
+                                SECTION,
+                                NAME,
+                                Octets.wrap(
+                                        clock.instant()
+                                                .toString()
+                                                .getBytes(StandardCharsets.US_ASCII))));
+        known = null;
+    }
+
+    /** Removes the mark, if there is one. */
+    public void declareOriginal() {
+        registry.find(SECTION, NAME).ifPresent(registry::delete);
+        known = null;
+    }
+
+    /** When the store was marked. An original never becomes a copy, so it is read only once. */
+    public Optional<Instant> since() {
+        Known last = known;
+        if (last == null
+                || (last.since().isPresent()
+                        && Duration.between(last.time(), clock.instant())
+                                        .abs()
+                                        .compareTo(BETWEEN_READS)
+                                >= 0)) {
+            last =
+                    new Known(
+                            registry.find(SECTION, NAME)
+                                    .map(it ->
+                                            Instant.parse(
+                                                    new String(
+                                                            it.value().toArray(),
+                                                            StandardCharsets.US_ASCII))),
+                            clock.instant());
+            known = last;
+        }
+        return last.since();
+    }
+
+    /** Returns once the store is known to be the original. Ends early if the pause throws. */
+    public void awaitOriginal(Consumer<Duration> pause) {
+        while (mayBeCopy()) {
+            pause.accept(BETWEEN_READS);
+        }
+    }
+
+    private boolean mayBeCopy() {
+        try {
+            return since().isPresent();
+        } catch (MailException _) {
+            return true;
+        }
+    }
+
+    public static StoreCopy of(Store store, Clock clock) {
+        return new StoreCopy(store.accounts().registry(), clock);
+    }
+}
