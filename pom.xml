@@ -602,7 +602,7 @@
         <groupId>software.amazon.awssdk</groupId>
         <artifactId>s3</artifactId>
         <version>${aws-sdk.version}</version>
-        <!-- The JDK's HTTP client is used instead. -->
+        <!-- Only the client for Apache HttpClient 5 is used. -->
         <exclusions>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
@@ -610,7 +610,18 @@
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>apache5-client</artifactId>
+            <artifactId>netty-nio-client</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>software.amazon.awssdk</groupId>
+        <artifactId>sts</artifactId>
+        <version>${aws-sdk.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>apache-client</artifactId>
           </exclusion>
           <exclusion>
             <groupId>software.amazon.awssdk</groupId>

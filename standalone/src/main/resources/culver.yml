@@ -153,8 +153,15 @@ culver:
     # The envelope sender of redirected mail: sender (unchanged, which fails SPF checks), recipient (the address
     # to which the message came), an address, or "<>".
     redirect-sender: sender
-    # To how many addresses a script may send notifications about one message, 0 to 32.
+    # To how many addresses a script may send notifications about one message, at most actions.
     notifications: 4
+    # What a script may do for one message: actions, redirects among them, and work. A script that needs more fails.
+    # Set redirects and actions in all roles: front ends announce them, and mailbox nodes check imported scripts.
+    actions: 32
+    redirects: 4
+    million-steps: 100
+    # How much of a body :matches and :regex compare; it takes six times that in memory. :contains reads all.
+    body-mebibytes: 4
     # The header field in which the spam filter reports, for spamtest, such as X-Spam-Status. Empty: none.
     spam-header: ""
     # The score from which spamtest is 10, or 100 percent.
@@ -398,6 +405,12 @@ culver:
     secret-key: ""
     access-key-file: ""
     secret-key-file: ""
+    # For keys that expire: a file with their session token.
+    session-token-file: ""
+    # Instead of keys: a security token service that gives them for this role and the token in this file.
+    sts-endpoint: ""
+    role: ""
+    identity-token-file: ""
     # A PEM file with the certificates that have signed the server's. Empty: those of the JDK.
     authority: ""
     # Whether the bucket's name is in the path of requests instead of their host name.
@@ -411,6 +424,10 @@ culver:
       secret-key: ""
       access-key-file: ""
       secret-key-file: ""
+      session-token-file: ""
+      sts-endpoint: ""
+      role: ""
+      identity-token-file: ""
       authority: ""
       path-style: true
     # Whether the store's own copy of moved mail is deleted. Earlier versions then refuse the store.

@@ -47,6 +47,7 @@ import io.culver.proto.model.v1.ModelProto.MailboxSnapshot;
 import io.culver.proto.model.v1.ModelProto.Span;
 import io.culver.proto.routing.Nodes;
 import io.culver.sieve.delivery.Environment;
+import io.culver.sieve.delivery.RunLimits;
 import io.culver.testkit.net.LmtpClient;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -127,7 +128,12 @@ final class DeliveryHost implements AutoCloseable {
                 before.isEmpty() ? List.of() : List.of(new FilterConfig.Script("file", before)),
                 List.of(),
                 new Environment(
-                        "mail.example.org", "", "", new Environment.Scanners("", 10, ""), 4),
+                        "mail.example.org",
+                        "",
+                        "",
+                        new Environment.Scanners("", 10, ""),
+                        4,
+                        RunLimits.STANDARD),
                 sender);
     }
 

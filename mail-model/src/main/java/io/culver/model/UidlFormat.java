@@ -56,7 +56,8 @@ public final class UidlFormat {
             throw new IllegalArgumentException("it must contain the UID, such as by %u");
         }
         var parsed = new UidlFormat(parts);
-        if (!Uidls.isValid(parsed.format(new Uid(Uid.MAX), new UidValidity(Uid.MAX), true))) {
+        String longest = parsed.format(new Uid(Uid.MAX), new UidValidity(Uid.MAX), true);
+        if (!Uidls.isValid(longest) || longest.length() > 70) { // RFC 1939 §7
             throw new IllegalArgumentException("a UIDL can have 70 characters");
         }
         return parsed;

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 public record Uidls(List<Former> former, Map<Uid, String> kept, String format) {
     public static final Uidls NONE = new Uidls(List.of(), Map.of());
 
-    private static final Pattern VALID = Pattern.compile("[!-~]{1,70}");
+    private static final Pattern VALID = Pattern.compile("[!-~]{1,255}");
 
     /**
      * A UIDVALIDITY that INBOX had.
@@ -35,6 +35,10 @@ public record Uidls(List<Former> former, Map<Uid, String> kept, String format) {
         this(former, kept, "");
     }
 
+    /**
+     * RFC 1939 allows 70 characters, but Dovecot sends longer names of files, and programs have
+     * stored them.
+     */
     public static boolean isValid(String uidl) {
         return VALID.matcher(uidl).matches();
     }

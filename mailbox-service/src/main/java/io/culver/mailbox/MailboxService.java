@@ -25,6 +25,7 @@ import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
+import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.restore.StoreStart;
 import io.culver.mailbox.search.IndexCopies;
@@ -209,21 +210,25 @@ public final class MailboxService implements AutoCloseable {
     private AccountService accounts(
             NodeEnvironment node, IdentitySources identities, IndexCopies indexCopies) {
         Store store = node.store();
-        return new AccountService(
-                node.config().accounts(),
-                store.accounts(),
-                identities,
-                new AccountLogLifecycle(
-                        store.accountLog(), owners, indexCopies::forget, threads.calls()),
-                new AccountEnvironment(
-                        watches.sessions(),
-                        node.peers().throttles(),
-                        quotas,
-                        threads.calls(),
-                        new Streaming(threads.calls()),
-                        node.clock(),
-                        node.random(),
-                        node.meters()));
+        var service =
+                new AccountService(
+                        node.config().accounts(),
+                        store.accounts(),
+                        identities,
+                        new AccountLogLifecycle(
+                                store.accountLog(), owners, indexCopies::forget, threads.calls()),
+                        new AccountEnvironment(
+                                watches.sessions(),
+                                node.peers().throttles(),
+                                quotas,
+                                threads.calls(),
+                                new Streaming(threads.calls()),
+                                node.clock(),
+                                node.random(),
+                                node.meters()));
+        service.accounts()
+                .guardNewForms(use -> node.peers().require(Capability.ACCOUNT_FORMS, use));
+        return service;
     }
 
     private void followOtherNodes(Peers peers) {

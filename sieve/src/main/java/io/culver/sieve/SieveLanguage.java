@@ -1,14 +1,23 @@
 package io.culver.sieve;
 
 import io.culver.model.sieve.ScriptLanguage;
+import io.culver.sieve.delivery.RunLimits;
 import io.culver.sieve.extension.NotifyExtension;
+import io.culver.sieve.syntax.Argument;
+import io.culver.sieve.syntax.Call;
+import io.culver.sieve.syntax.Parser;
 import io.culver.sieve.syntax.SieveException;
-import io.culver.sieve.syntax.SieveLimits;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
 /** Sieve, for those who only check scripts. */
-public final class SieveLanguage implements ScriptLanguage {
+public record SieveLanguage(RunLimits limits) implements ScriptLanguage {
+    public SieveLanguage() {
+        this(RunLimits.STANDARD);
+    }
+
     @Override
     public Set<String> extensions() {
         return SieveScript.extensions();
@@ -21,7 +30,7 @@ public final class SieveLanguage implements ScriptLanguage {
 
     @Override
     public int redirects() {
-        return SieveLimits.REDIRECTS_MAX;
+        return limits.redirects();
     }
 
     @Override
@@ -32,5 +41,32 @@ public final class SieveLanguage implements ScriptLanguage {
         } catch (SieveException error) {
             return Optional.of(String.valueOf(error.getMessage()));
         }
+    }
+
+    @Override
+    public Optional<String> failureAtDelivery(String script) {
+        int most = redirectsInARow(Parser.parse(script), Set.of());
+        int allowed = Math.min(limits.redirects(), limits.actions());
+        return most > allowed
+                ? Optional.of(
+                        "it redirects a message to %d addresses, and %d are allowed: raise culver.sieve.redirects"
+                                .formatted(most, allowed))
+                : Optional.empty();
+    }
+
+    /** The most addresses on a way through these commands on which no two tests must both hold. */
+    private static int redirectsInARow(List<Call> calls, Set<List<String>> before) {
+        Set<List<String>> addresses = new HashSet<>(before);
+        int most = 0;
+        for (Call call : calls) {
+            if (call.name().equals("redirect")
+                    && call.arguments().getLast() instanceof Argument.Strings address) {
+                addresses.add(address.values());
+            }
+            if (call.block().isPresent()) {
+                most = Math.max(most, redirectsInARow(call.block().get(), addresses));
+            }
+        }
+        return Math.max(most, addresses.size());
     }
 }

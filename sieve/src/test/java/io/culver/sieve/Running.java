@@ -7,6 +7,7 @@ import io.culver.sieve.delivery.Action;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.delivery.Environment;
 import io.culver.sieve.delivery.Outcome;
+import io.culver.sieve.delivery.RunLimits;
 import io.culver.sieve.syntax.SieveException;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,8 @@ final class Running {
                     "1.2",
                     "IPv6:2001:db8::1",
                     new Environment.Scanners("X-Spam-Status", 10, "X-Virus-Status"),
-                    4);
+                    4,
+                    RunLimits.STANDARD);
 
     private Running() {}
 

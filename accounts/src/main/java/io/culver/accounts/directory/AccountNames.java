@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,7 +20,15 @@ import java.util.function.UnaryOperator;
 public final class AccountNames {
     private final AccountDirectory directory;
 
+    private final Consumer<String> requireUpgraded;
+
+    /** For those who add no alias. */
     AccountNames(AccountDirectory directory) {
+        this(directory, _ -> {});
+    }
+
+    AccountNames(AccountDirectory directory, Consumer<String> requireUpgraded) {
+        this.requireUpgraded = requireUpgraded;
         this.directory = directory;
     }
 
@@ -39,7 +48,7 @@ public final class AccountNames {
      * @param keepsOld whether the old name becomes an alias
      */
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
-        NewNames.checkLogin(next);
+        NewNames.checkChosenLogin(next);
         var _ =
                 change(
                         login,
@@ -60,7 +69,7 @@ public final class AccountNames {
      * aliases.
      */
     public void addAlias(LoginName login, LoginName alias) {
-        NewNames.checkVisible(alias);
+        checkNewAlias(alias);
         var _ =
                 change(
                         login,
@@ -71,6 +80,13 @@ public final class AccountNames {
                             checkAliases(names);
                             return entry.with(entry.login(), names);
                         });
+    }
+
+    void checkNewAlias(LoginName alias) {
+        NewNames.checkAlias(alias);
+        if (NewNames.isCatchAll(alias)) {
+            requireUpgraded.accept("A catch-all");
+        }
     }
 
     /** Removes an alias. Fails with {@code INVALID} if the account does not have it. */

@@ -49,6 +49,8 @@ public final class Accounts {
     private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
             new CopyOnWriteArrayList<>();
 
+    private volatile Consumer<String> requireUpgraded = _ -> {};
+
     public Accounts(
             AccountStore store,
             MailLifecycle mail,
@@ -57,7 +59,7 @@ public final class Accounts {
             RandomGenerator random) {
         this.store = store;
         this.directory = store.directory();
-        this.names = new AccountNames(directory);
+        this.names = new AccountNames(directory, use -> requireUpgraded.accept(use));
         this.groups = new Groups(store);
         this.deletion = new AccountDeletion(store, mail, this::announce, clock);
         this.mail = mail;
@@ -83,6 +85,19 @@ public final class Accounts {
     /** Notifies a listener of changes that this node makes from now on. */
     public void onAccessChange(AccessChange.Listener listener) {
         listeners.add(listener);
+    }
+
+    /** Sets what refuses a use, which it gets in words, while nodes before 0.4 would misread it. */
+    public void guardNewForms(Consumer<String> guard) {
+        requireUpgraded = guard;
+    }
+
+    private PasswordHash hash(Credential credential, Urgency urgency) {
+        PasswordHash hash = passwords.hash(credential, urgency);
+        if (HashSchemes.isNew(hash)) {
+            requireUpgraded.accept("A hash of this kind");
+        }
+        return hash;
     }
 
     /** Passes on new passwords that this node sets from now on, each with its account. */
@@ -184,8 +199,8 @@ public final class Accounts {
     }
 
     private void checkNames(NewAccount account) {
-        NewNames.checkLogin(account.login());
-        account.aliases().forEach(NewNames::checkVisible);
+        NewNames.checkChosenLogin(account.login());
+        account.aliases().forEach(names::checkNewAlias);
         AccountNames.checkAliases(account.aliases());
         for (LoginName alias : account.aliases()) {
             if (directory.find(alias).isPresent()) {
@@ -197,7 +212,7 @@ public final class Accounts {
 
     private DirectoryEntry newEntry(NewAccount account, Credential credential, Urgency urgency) {
         checkNames(account);
-        PasswordHash hash = passwords.hash(credential, urgency);
+        PasswordHash hash = hash(credential, urgency);
         Set<LoginName> aliases = new HashSet<>(account.aliases());
         aliases.remove(account.login());
         return new DirectoryEntry(account.login(), new AccountId(newId()), hash, aliases, false);
@@ -240,7 +255,7 @@ public final class Accounts {
     /** As {@link #setPassword(LoginName, Secret)}, also by the hash of another system. */
     public void setPassword(LoginName login, Credential given) {
         Credential credential = HashSchemes.unwrap(given);
-        PasswordHash hash = passwords.hash(credential, Urgency.SINGLE);
+        PasswordHash hash = hash(credential, Urgency.SINGLE);
         announce(names.change(login, entry -> entry.with(hash)), AccessChange.PASSWORD);
         directory.find(login).ifPresent(entry -> announce(entry, credential));
     }

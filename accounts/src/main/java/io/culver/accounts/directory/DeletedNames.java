@@ -40,7 +40,8 @@ final class DeletedNames {
         return isRecorded(List.of(name));
     }
 
-    private boolean isRecorded(List<LoginName> names) {
+    /** The same for any of these names, by one read. */
+    boolean isRecorded(List<LoginName> names) {
         return !records.owners(names.stream().map(DeletedNames::id).toList(), 1).isEmpty();
     }
 

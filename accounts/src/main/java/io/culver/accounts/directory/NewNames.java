@@ -32,6 +32,9 @@ public final class NewNames {
     private static final Pattern DOMAIN =
             Pattern.compile("(?!-)[-a-z0-9]{1,63}(?<!-)(\\.(?!-)[-a-z0-9]{1,63}(?<!-))*");
 
+    /** Without what would need quotes: such a name is a slip. RFC 5321 §4.1.2 */
+    private static final Pattern LOCAL_PART = Pattern.compile("[^@()<>\\[\\]:;,\\\\\"]+");
+
     private NewNames() {}
 
     /** Checks a login name, below which other users find the account's shared mailboxes. */
@@ -46,10 +49,49 @@ public final class NewNames {
         }
     }
 
+    /**
+     * Checks a login name that an operator gives. If it has an at sign, mail to it must be
+     * possible.
+     */
+    static void checkChosenLogin(LoginName login) {
+        checkLogin(login);
+        if (isCatchAll(login)) {
+            throw new MailException(
+                    MailError.INVALID, "A catch-all is an alias of an account, and no login name");
+        }
+        checkAddress(login);
+    }
+
+    /** As {@link #checkChosenLogin}, but an alias may be a catch-all. */
+    static void checkAlias(LoginName alias) {
+        checkVisible(alias);
+        checkAddress(alias);
+    }
+
+    /** Whether it is a domain with an at sign before it. */
+    static boolean isCatchAll(LoginName name) {
+        return name.value().lastIndexOf('@') == 0;
+    }
+
+    private static void checkAddress(LoginName name) {
+        int at = name.value().lastIndexOf('@');
+        // Some hosts have underscores in their names.
+        if (at >= 0
+                && !((at == 0 || LOCAL_PART.matcher(name.value().substring(0, at)).matches())
+                        && isDomain(name.value().substring(at + 1).replace('_', 'x')))) {
+            throw new MailException(
+                    MailError.INVALID, name + " is no address to which mail can be sent");
+        }
+    }
+
+    private static boolean isDomain(String text) {
+        return DomainSpelling.ascii(text).filter(DOMAIN.asMatchPredicate()).isPresent();
+    }
+
     /** Checks a domain that is added: it must be possible to send mail to it. */
     public static void checkDomain(DomainName domain) {
         checkVisible(new LoginName("@" + domain));
-        if (DomainSpelling.ascii(domain.value()).filter(DOMAIN.asMatchPredicate()).isEmpty()) {
+        if (!isDomain(domain.value())) {
             throw new MailException(
                     MailError.INVALID,
                     "A domain consists of letters, digits and hyphens, with single dots between its parts");

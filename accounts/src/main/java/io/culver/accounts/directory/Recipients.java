@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,8 +48,40 @@ public final class Recipients {
      * then.
      */
     public Optional<Recipient> find(LoginName address) {
+        if (NewNames.isCatchAll(address)) {
+            return Optional.empty();
+        }
         return find(address, directory::findQuickly)
-                .or(() -> sources.users().flatMap(users -> lookUp(address, users)));
+                .or(() -> sources.users().flatMap(users -> lookUp(address, users)))
+                .or(() -> catchAll(address));
+    }
+
+    /** The mail of a deleted account was not meant for the catch-all, and its user may return. */
+    private Optional<Recipient> catchAll(LoginName address) {
+        return forms.domainOf(address)
+                .map(it -> "@" + it)
+                .filter(it -> it.length() <= LoginName.MAX_LENGTH)
+                .flatMap(it -> directory.findQuickly(new LoginName(it)))
+                .filter(_ ->
+                        !deleted.isRecorded(
+                                Stream.concat(Stream.of(address), withoutDetail(address).stream())
+                                        .flatMap(it -> forms.of(it).stream())
+                                        .toList()))
+                .map(entry -> new Recipient(entry.account(), entry.login(), "", true));
+    }
+
+    private static Optional<LoginName> withoutDetail(LoginName address) {
+        String text = address.value();
+        int plus = text.indexOf('+');
+        int end = endOfLocalPart(text);
+        return plus <= 0 || plus >= end
+                ? Optional.empty()
+                : Optional.of(new LoginName(text.substring(0, plus) + text.substring(end)));
+    }
+
+    private static int endOfLocalPart(String address) {
+        int domain = address.lastIndexOf('@');
+        return domain < 0 ? address.length() : domain;
     }
 
     /**
@@ -57,18 +90,19 @@ public final class Recipients {
      */
     private static Optional<Recipient> find(
             LoginName address, Function<LoginName, Optional<DirectoryEntry>> entries) {
-        Optional<DirectoryEntry> whole = entries.apply(address);
         String text = address.value();
-        int domain = text.lastIndexOf('@');
-        int end = domain < 0 ? text.length() : domain;
-        int plus = text.indexOf('+');
-        if (whole.isPresent() || plus <= 0 || plus >= end) {
-            return whole.map(entry -> new Recipient(entry.account(), entry.login(), ""));
-        }
-        return entries.apply(new LoginName(text.substring(0, plus) + text.substring(end)))
-                .map(entry ->
-                        new Recipient(
-                                entry.account(), entry.login(), text.substring(plus + 1, end)));
+        return entries.apply(address)
+                .map(entry -> new Recipient(entry.account(), entry.login(), ""))
+                .or(() ->
+                        withoutDetail(address)
+                                .flatMap(entries)
+                                .map(entry ->
+                                        new Recipient(
+                                                entry.account(),
+                                                entry.login(),
+                                                text.substring(
+                                                        text.indexOf('+') + 1,
+                                                        endOfLocalPart(text)))));
     }
 
     private Optional<Recipient> lookUp(LoginName address, IdentitySources.Users users) {

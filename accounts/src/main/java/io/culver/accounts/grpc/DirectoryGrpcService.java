@@ -190,7 +190,8 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                 FindRecipientResponse.newBuilder()
                         .setAccountId(IdCodec.encode(recipient.account()))
                         .setDetail(recipient.detail())
-                        .setUser(recipient.user().value())
+                        .setUser(recipient.isCatchAll() ? "" : recipient.user().value())
+                        .setIsCatchAll(recipient.isCatchAll())
                         .build());
     }
 

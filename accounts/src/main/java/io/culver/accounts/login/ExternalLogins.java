@@ -1,6 +1,7 @@
 package io.culver.accounts.login;
 
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.password.OpaqueString;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.LoginMethod;
@@ -13,6 +14,7 @@ import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.model.login.Identity;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Logins of users whom another system authenticates, and their accounts. */
 public final class ExternalLogins {
@@ -42,8 +44,10 @@ public final class ExternalLogins {
      * of its own; {@code UNAVAILABLE}.
      */
     Optional<Identity> byPassword(LoginName login, Secret password) {
-        return sources.passwords()
-                .verify(login, password)
+        return Stream.of(OpaqueString.inUtf8(password), password)
+                .distinct()
+                .flatMap(it -> sources.passwords().verify(login, it).stream())
+                .findFirst()
                 .map(this::entry)
                 .map(entry -> {
                     if (entry.hasPassword()) {

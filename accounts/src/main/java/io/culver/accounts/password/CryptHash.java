@@ -3,9 +3,14 @@ package io.culver.accounts.password;
 import io.culver.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.Base64;
+import java.util.Locale;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.codec.digest.DigestUtils;
+import org.apache.commons.codec.digest.HmacAlgorithms;
+import org.apache.commons.codec.digest.HmacUtils;
 import org.apache.commons.codec.digest.Md5Crypt;
 import org.apache.commons.codec.digest.Sha2Crypt;
 import org.apache.commons.codec.digest.UnixCrypt;
@@ -24,6 +29,10 @@ final class CryptHash {
 
     private static final Pattern BCRYPT =
             Pattern.compile("\\$2[aby]\\$(\\d\\d)\\$[./A-Za-z0-9]{53}");
+    static final String BCRYPT_SHA256 = "$bcrypt-sha256$";
+    private static final Pattern PREHASHED =
+            Pattern.compile(
+                    "\\$bcrypt-sha256\\$(?:(v=2),t=2b,r=|2[ab],)(\\d\\d?)\\$([./A-Za-z0-9]{22})\\$([./A-Za-z0-9]{31})");
     private static final Pattern MD5 =
             Pattern.compile("\\$1\\$[./A-Za-z0-9]{1,8}\\$[./A-Za-z0-9]{22}");
     private static final Pattern SHA256 =
@@ -53,6 +62,38 @@ final class CryptHash {
     static PasswordVerifier bcrypt(String hash) {
         checkCost(hash, BCRYPT, BCRYPT_COST_MAX);
         return password -> OpenBSDBCrypt.checkPassword(hash, password.reveal());
+    }
+
+    /**
+     * Parses passlib's bcrypt of a digest in Base64, which Mailu stores. Version 2 keys the digest
+     * with the salt.
+     */
+    static PasswordVerifier bcryptSha256(String hash) {
+        Matcher parts = PREHASHED.matcher(hash);
+        if (!parts.matches()) {
+            throw broken();
+        }
+        String salt = parts.group(3);
+        boolean isKeyed = parts.group(1) != null;
+        PasswordVerifier inner =
+                bcrypt(
+                        String.format(
+                                Locale.ROOT,
+                                "$2b$%02d$%s%s",
+                                Integer.parseInt(parts.group(2)),
+                                salt,
+                                parts.group(4)));
+        return password ->
+                inner.matches(
+                        Secret.of(
+                                Base64.getEncoder()
+                                        .encode(
+                                                isKeyed
+                                                        ? new HmacUtils(
+                                                                        HmacAlgorithms.HMAC_SHA_256,
+                                                                        salt)
+                                                                .hmac(password.reveal())
+                                                        : DigestUtils.sha256(password.reveal()))));
     }
 
     /** Parses {@code $1$salt$…}. */

@@ -32,6 +32,10 @@ public final class HashSchemes {
     /** {@code $id$…}, as {@code crypt(3)} returns it. */
     private static final Pattern CRYPT = Pattern.compile("(\\$[a-z0-9-]{1,32}\\$).*");
 
+    private static final Pattern HASH_LIKE =
+            Pattern.compile(
+                    "!*(\\{[A-Za-z][A-Za-z0-9.-]{2,40}\\}|\\$[a-z0-9-]{1,32}\\$(?=.*\\$))[!-~]{13,}");
+
     /** Schemes under which Dovecot stores passwords as they are. */
     private static final Set<String> UNHASHED = Set.of("PLAIN", "CLEAR", "CLEARTEXT");
 
@@ -136,6 +140,7 @@ public final class HashSchemes {
             return switch (parts.group(1)) {
                 case "$argon2i$", "$argon2id$" -> Argon2.verifier(PhcString.parse(hash));
                 case "$2a$", "$2b$", "$2y$" -> CryptHash.bcrypt(hash);
+                case CryptHash.BCRYPT_SHA256 -> CryptHash.bcryptSha256(hash);
                 case "$1$" -> CryptHash.md5(hash);
                 case "$5$" -> CryptHash.sha256(hash);
                 case "$6$" -> CryptHash.sha512(hash);
@@ -163,5 +168,17 @@ public final class HashSchemes {
 
     private static IllegalArgumentException named(String scheme, IllegalArgumentException e) {
         return new IllegalArgumentException(scheme + ": " + e.getMessage(), e);
+    }
+
+    /**
+     * Whether a text has the form of a hash, also of one that is not supported or is locked by "!".
+     */
+    public static boolean looksLikeHash(String text) {
+        return HASH_LIKE.matcher(text).matches();
+    }
+
+    /** Whether nodes before 0.4 take this hash for damaged. */
+    public static boolean isNew(PasswordHash hash) {
+        return hash.phc().contains(CryptHash.BCRYPT_SHA256);
     }
 }

@@ -16,19 +16,28 @@ public final class OpaqueString {
 
     private OpaqueString() {}
 
-    /** Normalizes a password. Returns it unchanged if it is not UTF-8. */
+    /** Normalizes a password, which is read as by {@link #inUtf8}. */
     public static Secret of(Secret password) {
-        String text;
-        try {
-            text =
-                    StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(password.reveal()))
-                            .toString();
-        } catch (CharacterCodingException notText) {
-            return password;
-        }
-        String spaced = SPACE.matcher(text).replaceAll(" ");
+        String spaced = SPACE.matcher(text(password)).replaceAll(" ");
         return Secret.of(Normalizer.normalize(spaced, Normalizer.Form.NFC));
+    }
+
+    /**
+     * The same password in UTF-8. One that is not in UTF-8 is read as ISO 8859-1, which some
+     * programs send.
+     */
+    public static Secret inUtf8(Secret password) {
+        return Secret.of(text(password));
+    }
+
+    private static String text(Secret password) {
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(password.reveal()))
+                    .toString();
+        } catch (CharacterCodingException _) {
+            return new String(password.reveal(), StandardCharsets.ISO_8859_1);
+        }
     }
 }

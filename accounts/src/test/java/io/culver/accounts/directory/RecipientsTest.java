@@ -22,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -206,5 +207,48 @@ class RecipientsTest {
             thread.join();
         }
         assertEquals(recipient(GRACE, ""), find("hopper@example.org"));
+    }
+
+    @Test
+    void aCatchAllTakesOnlyTheMailOfNobody() {
+        addAccounts();
+        var all = new LoginName("all@example.org");
+        rig.accounts.add(all, PASSWORD);
+        rig.accounts.names().addAlias(all, new LoginName("@example.org"));
+        assertEquals(
+                Optional.of(new Recipient(rig.accounts.find(all), all, "", true)),
+                find("eve+x@example.org"));
+        assertEquals(recipient(ADA, "x"), find("ada+x@example.org"));
+        assertEquals(GRACE, find("hopper@example.org").orElseThrow().user());
+        assertEquals(Optional.empty(), find("eve@sub.example.org"));
+        rig.accounts.deletion().deleteNow(ADA);
+        assertEquals(Optional.empty(), find("ada.king+x@example.org"));
+        onSearch =
+                () -> {
+                    throw new MailException(MailError.UNAVAILABLE, "away");
+                };
+        assertDeferred("away", "eve@example.org");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ada@@example.org",
+                "bob@example.org,",
+                "mailto:d@example.org",
+                "e@example,org",
+                "f@",
+                "@"
+            })
+    void aNewNameWithAnAtSignIsAnAddress(String name) {
+        addAccounts();
+        var next = new LoginName(name);
+        for (Executable use :
+                List.<Executable>of(
+                        () -> rig.accounts.add(next, PASSWORD),
+                        () -> rig.accounts.rename(ADA, next, false),
+                        () -> rig.accounts.names().addAlias(ADA, next))) {
+            assertEquals(MailError.INVALID, assertThrows(MailException.class, use).error());
+        }
     }
 }

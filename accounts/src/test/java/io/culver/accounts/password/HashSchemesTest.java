@@ -201,4 +201,15 @@ class HashSchemesTest {
                 new Credential.Password(Secret.of(PASSWORD)),
                 HashSchemes.unwrap(new Credential.Hash(written)));
     }
+
+    /** Made by passlib 1.7.4, in both versions. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "$bcrypt-sha256$2b,4$dcJlJDwwxKb0vEz2CkcSce$nXXxEw/UtTsnl2YVJQnjyArThXzX53i",
+                "$bcrypt-sha256$v=2,t=2b,r=4$OJE0uaAdSr3MDiyi2.KB7O$KeN/xZjoxIC8iCWfwHkGmkOosIA4WgK"
+            })
+    void acceptsTheHashesOfMailu(String hash) {
+        assertMatches(hash);
+    }
 }

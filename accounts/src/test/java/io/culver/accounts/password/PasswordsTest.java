@@ -1,6 +1,7 @@
 package io.culver.accounts.password;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.password.Passwords.Urgency;
 import io.culver.accounts.store.DirectoryEntry;
@@ -16,8 +17,10 @@ import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
@@ -219,5 +222,21 @@ class PasswordsTest {
 
     private static DirectoryEntry entry(PasswordHash hash) {
         return new DirectoryEntry(new LoginName("ann"), new AccountId(new UUID(0, 1)), hash);
+    }
+
+    @Test
+    void aPasswordInLatin1MatchesEitherHash() throws Exception {
+        byte[] octets = "Gr\u00FC\u00DFe".getBytes(StandardCharsets.ISO_8859_1);
+        PasswordHash foreign =
+                HashSchemes.accept(
+                        "{SHA256}"
+                                + Base64.getEncoder()
+                                        .encodeToString(
+                                                MessageDigest.getInstance("SHA-256")
+                                                        .digest(octets)));
+        PasswordHash renewed = passwords.verify(entry(foreign), Secret.of(octets), 0).orElseThrow();
+        for (Secret form : List.of(Secret.of(octets), Secret.of("Gr\u00FC\u00DFe"))) {
+            assertTrue(passwords.verifyAfresh(entry(renewed), form, 0).isPresent());
+        }
     }
 }

@@ -11,7 +11,9 @@ import io.culver.model.MailException;
 import io.culver.model.Network;
 import io.culver.operations.access.ShowCaller;
 import io.culver.operations.api.Field;
+import io.culver.operations.api.RecordJson;
 import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.Warns;
 import io.culver.operations.grpc.OperationsClient;
 import io.culver.operations.grpc.OperationsClient.Reply;
 import io.culver.operations.grpc.Replies;
@@ -209,9 +211,24 @@ public final class Api implements Site {
         }
         Reply last = replies.last().orElse(reply);
         return last.task() == 0
-                ? Response.of(200, Json.TYPE, last.result() + "\n")
+                ? withWarnings(Response.of(200, Json.TYPE, last.result() + "\n"), route, arguments)
                 : Response.of(202, Json.TYPE, Json.write(Json.object("task", last.task()), false))
                         .with("Location", Route.PREFIX + "task/show?task=" + last.task());
+    }
+
+    private static Response withWarnings(Response response, Route route, String arguments) {
+        if (!Warns.class.isAssignableFrom(route.type().record())) {
+            return response;
+        }
+        try {
+            List<String> warnings =
+                    ((Warns) RecordJson.readArguments(route.type(), arguments)).warnings();
+            return warnings.isEmpty()
+                    ? response
+                    : response.with("Culver-Warning", String.join("; ", warnings));
+        } catch (MailException _) {
+            return response; // a later version has accepted arguments that this one does not know
+        }
     }
 
     private static void stream(Reply first, Replies<Reply> others, OutputStream out) {

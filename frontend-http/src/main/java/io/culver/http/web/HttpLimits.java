@@ -30,8 +30,11 @@ public final class HttpLimits {
     /** Of one address, unless it is a trusted proxy. */
     public static final int CONNECTIONS_OF_ADDRESS = 500;
 
-    /** The time for a client to send the head of its next request, or the next part of a body. */
-    public static final Duration PATIENCE = Duration.ofSeconds(60);
+    /**
+     * The time for a client to send the head of its next request, or the next part of a body. Load
+     * balancers keep idle connections for a minute, and fail if the server closes one first.
+     */
+    public static final Duration PATIENCE = Duration.ofSeconds(75);
 
     private HttpLimits() {}
 }

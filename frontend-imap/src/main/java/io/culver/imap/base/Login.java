@@ -35,7 +35,7 @@ final class Login implements Command.NotAuthenticated<Login.Request> {
     @Override
     public Request parse(ArgumentReader in) {
         String user = in.space().anyText();
-        return new Request(user, Secret.of(in.space().anyText()));
+        return new Request(user, in.space().password());
     }
 
     @Override

@@ -100,7 +100,7 @@ public final class Pop3Login {
         /** Spaces are part of the password. RFC 1939 §7 */
         @Override
         public Secret parse(ArgumentReader in) {
-            return Secret.of(in.restOfLine());
+            return in.passwordInLine();
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.ModifiedUtf7;
 import io.culver.model.NameForm;
 import io.culver.model.RawText;
+import io.culver.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -192,14 +193,30 @@ public final class ArgumentReader extends CommandCursor {
                 .orElseThrow(() -> new ImapSyntaxException(start, "text in the named charset"));
     }
 
+    /** {@code astring} with its octets as they came: a stored hash may be of any charset. */
+    public Secret password() {
+        return Secret.of(
+                as(Sensitivity.TEXT, this::astringOctets).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** As {@link #restOfLine}, but with the octets as they came. */
+    public Secret passwordInLine() {
+        return Secret.of(octetsOfLine().getBytes(StandardCharsets.ISO_8859_1));
+    }
+
     /** All of the line after one space, with further spaces; decoded as {@link #anyText}. */
     public String restOfLine() {
+        String octets = octetsOfLine();
+        return Characters.decodeUtf8(octets).orElse(octets);
+    }
+
+    private String octetsOfLine() {
         int start = offset();
         String octets = as(Sensitivity.TEXT, () -> take(c -> c >= 0, "argument"));
         if (octets.length() < 2 || octets.charAt(0) != ' ') {
             throw new ImapSyntaxException(start, "argument");
         }
-        return Characters.decodeUtf8(octets).orElse(octets).substring(1);
+        return octets.substring(1);
     }
 
     /** {@code value = nstring / literal8}; empty for NIL. RFC 5464 §5 */

@@ -50,6 +50,11 @@ class ManageSieveTest {
     /** Scripts end with a semicolon. */
     private record Language() implements ScriptLanguage {
         @Override
+        public Optional<String> failureAtDelivery(String script) {
+            return Optional.empty();
+        }
+
+        @Override
         public Set<String> extensions() {
             return new TreeSet<>(Set.of("copy", "fileinto"));
         }

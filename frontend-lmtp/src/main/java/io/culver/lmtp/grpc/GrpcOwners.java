@@ -35,7 +35,10 @@ public final class GrpcOwners implements Owners {
             FindRecipientResponse found =
                     calls.read(() -> directory(address).findRecipient(request));
             return Optional.of(
-                    new Owners.Owner(IdCodec.accountId(found.getAccountId()), found.getUser()));
+                    new Owners.Owner(
+                            IdCodec.accountId(found.getAccountId()),
+                            found.getUser(),
+                            found.getIsCatchAll()));
         } catch (MailException refusal) {
             if (refusal.error() == MailError.NO_SUCH_ACCOUNT) {
                 return Optional.empty();

@@ -28,8 +28,9 @@ public interface Owners {
      * An account.
      *
      * @param user its main login name; empty from nodes up to version 0.2
+     * @param isCatchAll whether it only gets the mail, as the address is nobody's
      */
-    record Owner(AccountId account, String user) {}
+    record Owner(AccountId account, String user, boolean isCatchAll) {}
 
     /** As {@link #find(LoginName)}, for any text that an MTA sends as an address. */
     default Optional<Owner> ownerOf(String address) {

@@ -75,6 +75,9 @@ final class Socketmap {
 
     /** Postfix would take a name with a comma for several, and let each of them send. */
     private static Optional<String> sender(Owners.Owner owner) {
+        if (owner.isCatchAll()) {
+            return Optional.empty();
+        }
         if (owner.user().isEmpty()) {
             throw new MailException(
                     MailError.UNAVAILABLE, "A mailbox node is of an earlier version");

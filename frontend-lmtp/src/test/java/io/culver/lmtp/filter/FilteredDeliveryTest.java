@@ -30,6 +30,7 @@ import io.culver.model.SpecialUse;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.sieve.delivery.Environment;
+import io.culver.sieve.delivery.RunLimits;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -68,7 +69,12 @@ class FilteredDeliveryTest {
                     List.of(),
                     List.of(),
                     new Environment(
-                            "mail.example.org", "", "", new Environment.Scanners("", 10, ""), 4),
+                            "mail.example.org",
+                            "",
+                            "",
+                            new Environment.Scanners("", 10, ""),
+                            4,
+                            RunLimits.STANDARD),
                     new RedirectSender.Original());
 
     private final Set<String> seen = new HashSet<>();

@@ -19,6 +19,7 @@ public final class MailLines {
     private static final String WORD_END = "?=";
     private static final HexFormat ESCAPES = HexFormat.of().withPrefix("=").withUpperCase();
 
+    private static final Pattern FOLD = Pattern.compile("\r?\n(?=[ \t])");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}++");
     private static final Pattern BEFORE_SPACES = Pattern.compile("(?<! )(?= )");
 
@@ -50,7 +51,7 @@ public final class MailLines {
     }
 
     private static String oneLine(String text) {
-        return CONTROL.matcher(text).replaceAll(" ").strip();
+        return CONTROL.matcher(FOLD.matcher(text).replaceAll("")).replaceAll(" ").strip();
     }
 
     private static boolean fits(String text, String field) {

@@ -16,4 +16,7 @@ public interface ScriptLanguage {
 
     /** The first error of a script, with its position; empty if it has none. */
     Optional<String> error(String script);
+
+    /** Why a script without errors will fail for some messages, as far as its text shows. */
+    Optional<String> failureAtDelivery(String script);
 }

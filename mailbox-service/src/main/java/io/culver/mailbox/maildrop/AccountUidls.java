@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * UIDVALIDITY; the others have the ids of another server.
  */
 public final class AccountUidls {
-    /** A page has at most 40 KiB. */
+    /** A page has up to 40 KiB; with the longest ids of another server, 135. */
     private static final int UIDS_PER_PAGE = 512;
 
     private final UidlPages pages;

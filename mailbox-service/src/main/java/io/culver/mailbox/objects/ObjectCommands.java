@@ -202,7 +202,8 @@ public final class ObjectCommands {
             Direction direction,
             Optional<String> keepsRows,
             long accounts,
-            Census census) {}
+            Census census,
+            List<String> warnings) {}
 
     /**
      * Checks the buckets, and counts the mail of the first {@link ObjectLimits#STATUS_ACCOUNTS}
@@ -234,7 +235,8 @@ public final class ObjectCommands {
                         .orElse(Direction.TO_BUCKETS),
                 keepsRows(),
                 all.get(),
-                census);
+                census,
+                environment.watch().warnings());
     }
 
     /** The names of the buckets. */

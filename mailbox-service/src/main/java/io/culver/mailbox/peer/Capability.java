@@ -10,14 +10,14 @@ public enum Capability {
     TOKENS_WITHOUT_CONTENT,
     /** A node without it cannot read the sealed secrets of receivers and tasks. */
     SEALED_SECRETS,
-    /** A node without it refuses the mail that a catch-all takes. */
-    CATCH_ALL;
+    /** A node without it refuses the mail that a catch-all takes, and the hashes of Mailu. */
+    ACCOUNT_FORMS;
 
     /** Whether a node has it. */
     public boolean isOf(Peers.Node node) {
         return switch (this) {
             case BUCKET -> node.readsBucket();
-            case LIVES, TOKENS_WITHOUT_CONTENT, SEALED_SECRETS, CATCH_ALL ->
+            case LIVES, TOKENS_WITHOUT_CONTENT, SEALED_SECRETS, ACCOUNT_FORMS ->
                     node.version().filter(it -> !it.isBefore(0, 4)).isPresent();
         };
     }

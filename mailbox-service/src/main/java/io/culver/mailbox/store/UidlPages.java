@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * account's log: versions without POP3 still serve the account, and no checkpoint writes them.
  */
 public interface UidlPages {
-    /** Pages that one read returns: less than 1 MiB. */
+    /** Pages that one read returns: usually less than 1 MiB. */
     int PER_READ = 16;
 
     /**

@@ -4,6 +4,7 @@ import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
+import io.culver.storage.bucket.BucketPolicy;
 import io.culver.testkit.bucket.FakeObjects;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -54,6 +55,11 @@ record FakeBucket(String name, FakeObjects objects) implements Bucket {
                     objects.delete(object);
                     return true;
                 });
+    }
+
+    @Override
+    public BucketPolicy policy() {
+        return BucketPolicy.NONE;
     }
 
     @Override

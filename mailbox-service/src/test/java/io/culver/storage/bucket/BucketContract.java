@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.model.Octets;
 import io.culver.storage.bucket.s3.S3Bucket;
 import io.culver.storage.bucket.s3.S3Config;
+import io.culver.storage.bucket.s3.S3Credentials;
 import io.culver.testkit.bucket.S3Server;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -48,6 +49,14 @@ abstract class BucketContract {
     }
 
     Bucket bucket(URI endpoint, String name, String accessKey) {
+        return bucket(
+                endpoint,
+                name,
+                new S3Credentials.Keys(
+                        () -> accessKey, () -> S3Server.SECRET_KEY, Optional.empty()));
+    }
+
+    Bucket bucket(URI endpoint, String name, S3Credentials credentials) {
         var made =
                 new S3Bucket(
                         new S3Config(
@@ -55,8 +64,7 @@ abstract class BucketContract {
                                 S3Server.REGION,
                                 name,
                                 true,
-                                () -> accessKey,
-                                () -> S3Server.SECRET_KEY,
+                                credentials,
                                 Optional.empty()),
                         Clock.systemUTC());
         opened.push(made);
@@ -176,5 +184,11 @@ abstract class BucketContract {
         assertFault(
                 BucketFault.AWAY,
                 () -> bucket(nobody, S3Server.BUCKET, S3Server.ACCESS_KEY).get("any", 0, 1));
+    }
+
+    @Test
+    void aNewBucketHasNoRulesOrVersions() {
+        assertEquals(Optional.empty(), bucket.policy().fault());
+        assertFalse(bucket.policy().keepsVersions());
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.operations.account;
 
+import io.culver.accounts.password.HashSchemes;
 import io.culver.model.LoginName;
 import io.culver.model.NewAccount;
 import io.culver.model.NewAccount.Credential;
@@ -19,8 +20,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The accounts of another system: a CSV file with a header, or a JSON object in each line. Both
- * have the same columns.
+ * The accounts of another system: a CSV file with a header, a JSON object in each line, or a {@link
+ * PasswdFile}. All have the same columns.
  */
 final class AccountFile {
     private static final String ACCOUNT = "account";
@@ -34,6 +35,9 @@ final class AccountFile {
 
     /** Separates aliases in one cell. */
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\h,;]+");
+
+    /** How databases export a missing value. */
+    private static final Pattern NOTHING = Pattern.compile("NULL|null|\\\\N");
 
     private static final Map<String, QuotaResource> LIMITS =
             Map.of(
@@ -53,12 +57,22 @@ final class AccountFile {
                             "messages",
                             "mailboxes"),
                     Map.of(
-                            "name", ACCOUNT,
-                            "user", ACCOUNT,
-                            "username", ACCOUNT,
-                            "login", ACCOUNT,
-                            "email", ACCOUNT,
-                            "alias", ALIASES),
+                            "name",
+                            ACCOUNT,
+                            "user",
+                            ACCOUNT,
+                            "username",
+                            ACCOUNT,
+                            "login",
+                            ACCOUNT,
+                            "email",
+                            ACCOUNT,
+                            "emailaddress",
+                            ACCOUNT,
+                            "alias",
+                            ALIASES,
+                            "quota",
+                            "storage"),
                     true);
 
     private final ListFile list;
@@ -96,7 +110,7 @@ final class AccountFile {
     /** The number of lines that {@link #visit} passes on, valid or not. Fails as that does. */
     long countRows() throws IOException {
         var rows = new AtomicLong();
-        list.visit(
+        rows(
                 new ListFile.Visitor() {
                     @Override
                     public void row(ListFile.Row row) {
@@ -118,7 +132,7 @@ final class AccountFile {
      *     invalid
      */
     void visit(Visitor visitor) throws IOException {
-        list.visit(
+        rows(
                 new ListFile.Visitor() {
                     @Override
                     public void row(ListFile.Row row) {
@@ -139,45 +153,82 @@ final class AccountFile {
                 });
     }
 
+    private void rows(ListFile.Visitor visitor) throws IOException {
+        if (PasswdFile.isOne(list)) {
+            PasswdFile.visit(list, visitor);
+        } else {
+            list.visit(visitor);
+        }
+    }
+
     private NewAccount account(ListFile.Row row) {
         String name = row.word(ACCOUNT);
         if (name.isEmpty()) {
             throw new InvalidInputException("no account");
         }
-        String password = row.exact(PASSWORD);
-        String hash = row.word(HASH);
-        if (password.isEmpty() == hash.isEmpty()) {
-            throw new InvalidInputException("give either a password or a hash");
-        }
-        if (password.length() > CREDENTIAL_MAX || hash.length() > CREDENTIAL_MAX) {
-            throw new InvalidInputException("the password is too long");
-        }
+        Credential credential = credential(row);
         Map<QuotaResource, QuotaSetting> quota = new EnumMap<>(QuotaResource.class);
         LIMITS.forEach((column, resource) -> {
-            String limit = row.word(column);
-            if (!limit.isEmpty()) {
-                quota.put(resource, new QuotaAmount(limit).of(resource));
+            if (!value(row, column).isEmpty()) {
+                quota.put(resource, limit(value(row, column), resource));
             }
         });
         Set<LoginName> aliases =
                 SEPARATOR
-                        .splitAsStream(row.word(ALIASES))
+                        .splitAsStream(value(row, ALIASES))
                         .filter(it -> !it.isEmpty())
                         .map(it -> loginName(it, row))
                         .collect(Collectors.toSet());
-        return new NewAccount(
-                loginName(name, row),
-                aliases,
-                hash.isEmpty()
-                        ? new Credential.Password(Secret.of(password))
-                        : new Credential.Hash(hash),
-                quota);
+        return new NewAccount(loginName(name, row), aliases, credential, quota);
+    }
+
+    private static String value(ListFile.Row row, String column) {
+        return NOTHING.matcher(row.word(column)).matches() ? "" : row.word(column);
+    }
+
+    /** Panels keep the hash in a column named password. */
+    private static Credential credential(ListFile.Row row) {
+        boolean isNothing = NOTHING.matcher(row.word(PASSWORD)).matches();
+        String password = isNothing ? "" : row.exact(PASSWORD);
+        String hash = value(row, HASH);
+        if (password.isEmpty() == hash.isEmpty()) {
+            throw new InvalidInputException(
+                    isNothing
+                            ? row.word(PASSWORD) + " is no password: give one, or * for none"
+                            : "give either a password or a hash");
+        }
+        if (password.length() > CREDENTIAL_MAX || hash.length() > CREDENTIAL_MAX) {
+            throw new InvalidInputException("the password is too long");
+        }
+        String word = row.word(PASSWORD);
+        if (hash.isEmpty()
+                && (word.equals("*")
+                        || word.startsWith("{PLAIN}")
+                        || HashSchemes.looksLikeHash(word))) {
+            return new Credential.Hash(word);
+        }
+        return hash.isEmpty()
+                ? new Credential.Password(Secret.of(password))
+                : new Credential.Hash(hash);
+    }
+
+    /** Other servers export 0 for no limit. */
+    private static QuotaSetting limit(String text, QuotaResource resource) {
+        var amount = new QuotaAmount(text);
+        if (amount.of(resource).equals(new QuotaSetting.AtMost(0))) {
+            return new QuotaSetting.Unlimited();
+        }
+        amount.doubt(resource)
+                .ifPresent(it -> {
+                    throw new InvalidInputException(it);
+                });
+        return amount.of(resource);
     }
 
     /** Adds the domain of the line, or else of the file, to a name without one. */
     private LoginName loginName(String name, ListFile.Row row) {
-        String own = row.word(DOMAIN);
-        String suffix = own.isEmpty() ? domain : own;
+        String own = value(row, DOMAIN);
+        String suffix = (own.isEmpty() ? domain : own).replaceFirst("^@", "");
         return new LoginName(name.contains("@") || suffix.isEmpty() ? name : name + "@" + suffix);
     }
 }

@@ -15,12 +15,15 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
+import io.culver.operations.api.Warns;
 import io.culver.operations.api.WrongUsage;
 import io.culver.operations.task.Measurable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * One account fails with {@code ALREADY_EXISTS}, {@code INVALID} or {@code LIMIT}. In a file, these
@@ -36,7 +39,7 @@ import java.util.function.Function;
             "Adds an account, or with --from all accounts of a file.",
             "The file is CSV with a header, or has a JSON object in each line. Its columns are"
                     + " account, password or hash, aliases, domain, and the limits storage,"
-                    + " messages and mailboxes. Hashes can be those of Dovecot, LDAP and Unix.",
+                    + " messages and mailboxes. Dovecot's passwd-file is read, too. Hashes can be those of Dovecot, LDAP and Unix.",
             "An interrupted command can be run again: existing accounts stay as they are. The"
                     + " exit code is 0 if all accounts are there."
         })
@@ -64,7 +67,7 @@ public record AddAccounts(
                         text =
                                 "Changes nothing: counts the accounts of the file, and names each wrong line.")
                 boolean preview)
-        implements Operation<AddAccounts.Added>, AsksForPassword {
+        implements Warns, Operation<AddAccounts.Added>, AsksForPassword {
 
     public AddAccounts {
         Selection.check(
@@ -123,6 +126,14 @@ public record AddAccounts(
                 Optional.empty(),
                 Optional.empty(),
                 preview);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return Stream.concat(
+                        QuotaAmount.doubts(storage, messages, mailboxes).stream(),
+                        Selection.warnings(password).stream())
+                .toList();
     }
 
     @Override

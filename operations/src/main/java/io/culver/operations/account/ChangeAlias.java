@@ -15,7 +15,7 @@ import io.culver.operations.api.Services;
         right = Right.ACCOUNTS,
         text = {
             "Adds names to an account, or removes them.",
-            "Users can log in with each name of their account."
+            "Users can log in with each name of their account. The alias @example.org is a catch-all: it gets the mail for unknown names of that domain."
         })
 public record ChangeAlias(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

@@ -12,6 +12,8 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.Warns;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -32,7 +34,7 @@ public record ChangeQuota(
                 Optional<QuotaAmount> messages,
         @Argument(option = "--mailboxes", label = "COUNT", text = QuotaAmount.MAILBOXES)
                 Optional<QuotaAmount> mailboxes)
-        implements Operation<AccountQuota> {
+        implements Warns, Operation<AccountQuota> {
 
     public ChangeQuota {
         var _ = QuotaAmount.settings(storage, messages, mailboxes);
@@ -40,6 +42,11 @@ public record ChangeQuota(
 
     private Map<QuotaResource, QuotaSetting> settings() {
         return QuotaAmount.settings(storage, messages, mailboxes);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return QuotaAmount.doubts(storage, messages, mailboxes);
     }
 
     @Override

@@ -76,7 +76,7 @@ public record KeepUidls(
                 throw invalid(text, "give UID=UIDL, such as 17=UID4-1234567890");
             }
             if (!pair.group(2).isEmpty() && !Uidls.isValid(pair.group(2))) {
-                throw invalid(text, "a UIDL has 1 to 70 characters of ASCII, and no space");
+                throw invalid(text, "a UIDL has 1 to 255 characters of ASCII, and no space");
             }
             if (all.put(new Uid(Long.parseLong(pair.group(1))), pair.group(2)) != null) {
                 throw invalid(text, "this UID is given twice");

@@ -4,14 +4,20 @@ import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.operations.api.TextValue;
 import io.culver.operations.api.WrongUsage;
+import java.math.BigDecimal;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** A limit as it is given: {@code 20G}, {@code 50000}, {@code unlimited} or {@code default}. */
+/**
+ * A limit as it is given: {@code 20G}, {@code 1.5 GB}, {@code 50000}, {@code unlimited} or {@code
+ * default}. Units are powers of 1,024.
+ */
 public record QuotaAmount(String value) implements TextValue {
     public static final String STORAGE =
             "The size of all mail: such as 500M or 20G, unlimited, or default.";
@@ -20,8 +26,12 @@ public record QuotaAmount(String value) implements TextValue {
     public static final String MAILBOXES =
             "The number of mailboxes: such as 500, unlimited, or default.";
 
-    private static final Pattern AMOUNT = Pattern.compile("([0-9]{1,15})([KMGT]?)");
+    private static final Pattern AMOUNT =
+            Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,3})?)\\h*(?:([KMGT])(?:I?B)?|(B))?");
     private static final String UNITS = "KMGT";
+
+    /** A size below this that has no unit was likely meant in another one. */
+    private static final long USUAL_OCTETS = 1_000_000;
 
     public QuotaAmount {
         var _ = parse(value, true);
@@ -55,24 +65,64 @@ public record QuotaAmount(String value) implements TextValue {
     }
 
     private static QuotaSetting parse(String text, boolean allowsUnit) {
-        if (text.equals("default")) {
+        if (text.equalsIgnoreCase("default")) {
             return new QuotaSetting.Standard();
         }
-        if (text.equals("unlimited")) {
+        if (text.equalsIgnoreCase("unlimited")) {
             return new QuotaSetting.Unlimited();
         }
         Matcher amount = AMOUNT.matcher(text.toUpperCase(Locale.ROOT));
-        boolean hasUnit = amount.matches() && !amount.group(2).isEmpty();
-        if (!amount.matches() || (hasUnit && !allowsUnit)) {
+        if (!amount.matches()
+                || (!allowsUnit && !isNumber(text))
+                || (amount.group(2) == null && text.contains("."))) {
             throw invalid(text);
         }
-        long unit = hasUnit ? 1L << (10 * (UNITS.indexOf(amount.group(2)) + 1)) : 1;
+        long unit = amount.group(2) == null ? 1 : 1L << (10 * (UNITS.indexOf(amount.group(2)) + 1));
         try {
             return new QuotaSetting.AtMost(
-                    Math.multiplyExact(Long.parseLong(amount.group(1)), unit));
+                    new BigDecimal(amount.group(1))
+                            .multiply(BigDecimal.valueOf(unit))
+                            .toBigInteger()
+                            .longValueExact());
         } catch (ArithmeticException _) {
             throw new WrongUsage("limit is too large: " + text);
         }
+    }
+
+    private static boolean isNumber(String text) {
+        return text.chars().allMatch(c -> c >= '0' && c <= '9');
+    }
+
+    /**
+     * Why the amount may not be what was meant: other servers take 0 for no limit, and a number for
+     * megabytes.
+     */
+    public Optional<String> doubt(QuotaResource resource) {
+        if (!(of(resource) instanceof QuotaSetting.AtMost(var amount))) {
+            return Optional.empty();
+        }
+        if (amount == 0) {
+            return Optional.of("the limit 0 lets nothing in: for no limit, write unlimited");
+        }
+        return resource == QuotaResource.STORAGE && amount < USUAL_OCTETS && isNumber(value)
+                ? Optional.of(
+                        "the limit %s is in octets: write its unit, as in %sM or %sB"
+                                .formatted(value, value, value))
+                : Optional.empty();
+    }
+
+    /** The doubts about those of these amounts that are given. */
+    public static List<String> doubts(
+            Optional<QuotaAmount> storage,
+            Optional<QuotaAmount> messages,
+            Optional<QuotaAmount> mailboxes) {
+        return Stream.of(
+                        storage.flatMap(it -> it.doubt(QuotaResource.STORAGE)),
+                        messages.flatMap(it -> it.doubt(QuotaResource.MESSAGE)),
+                        mailboxes.flatMap(it -> it.doubt(QuotaResource.MAILBOX)))
+                .flatMap(Optional::stream)
+                .distinct()
+                .toList();
     }
 
     /** The error for a text that is no limit. */

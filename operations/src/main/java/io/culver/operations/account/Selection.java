@@ -1,11 +1,13 @@
 package io.culver.operations.account;
 
+import io.culver.accounts.password.HashSchemes;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.Secret;
 import io.culver.operations.api.TextForms;
 import io.culver.operations.api.WrongUsage;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -46,5 +48,12 @@ final class Selection {
                         new MailException(
                                 MailError.INVALID,
                                 "arguments.password: missing; give it, a hash, or none"));
+    }
+
+    static List<String> warnings(Optional<Secret> password) {
+        return password.map(TextForms::format).filter(HashSchemes::looksLikeHash).isPresent()
+                ? List.of(
+                        "the password looks like a hash, and is now the text to type: a hash is given as hash, or by --hash")
+                : List.of();
     }
 }

@@ -17,8 +17,10 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.api.Warns;
 import io.culver.operations.task.Continuation;
 import io.culver.operations.task.Measurable;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,7 +54,7 @@ public record SetPassword(
                                 "Removes the password. The user can log in by LDAP or by an access token.")
                 boolean none,
         @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
-        implements Operation<SetPassword.Changed>, AsksForPassword {
+        implements Warns, Operation<SetPassword.Changed>, AsksForPassword {
 
     public SetPassword {
         Selection.check(
@@ -101,6 +103,11 @@ public record SetPassword(
                 Optional.empty(),
                 false,
                 Optional.of(whole));
+    }
+
+    @Override
+    public List<String> warnings() {
+        return Selection.warnings(password);
     }
 
     @Override

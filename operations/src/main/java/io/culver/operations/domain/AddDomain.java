@@ -11,6 +11,8 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.Warns;
+import java.util.List;
 import java.util.Optional;
 
 /** Counts the accounts that the domain has already. */
@@ -36,9 +38,14 @@ public record AddDomain(
                 Optional<QuotaAmount> maxAccounts,
         @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
                 Optional<QuotaAmount> maxStorage)
-        implements Operation<Domain> {
+        implements Warns, Operation<Domain> {
     public AddDomain {
         var _ = DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return QuotaAmount.doubts(storage, messages, mailboxes);
     }
 
     @Override

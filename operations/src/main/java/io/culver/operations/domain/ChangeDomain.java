@@ -12,6 +12,8 @@ import io.culver.operations.api.Operation;
 import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
+import io.culver.operations.api.Warns;
+import java.util.List;
 import java.util.Optional;
 
 /** Only administrators of all domains change the limits. */
@@ -36,9 +38,14 @@ public record ChangeDomain(
                 Optional<QuotaAmount> maxAccounts,
         @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
                 Optional<QuotaAmount> maxStorage)
-        implements Operation<Domain> {
+        implements Warns, Operation<Domain> {
     public ChangeDomain {
         var _ = DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return QuotaAmount.doubts(storage, messages, mailboxes);
     }
 
     @Override

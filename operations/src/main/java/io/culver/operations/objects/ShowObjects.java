@@ -42,6 +42,7 @@ public record ShowObjects(
      * @param objects of parcels, in each bucket
      * @param octets their size
      * @param lost parcels that a bucket lacks
+     * @param warnings of buckets that can be used
      */
     public record Shown(
             List<String> buckets,
@@ -53,7 +54,8 @@ public record ShowObjects(
             List<Mail> mail,
             long objects,
             long octets,
-            long lost) {}
+            long lost,
+            List<String> warnings) {}
 
     /** The messages in one place, and their size before compression. */
     public record Mail(Census.Place place, long messages, long octets) {}
@@ -90,7 +92,8 @@ public record ShowObjects(
                 mail,
                 all.applyAsLong(census.objects()),
                 all.applyAsLong(census.octets()),
-                census.doubted());
+                census.doubted(),
+                state.warnings());
     }
 
     @Override
@@ -120,6 +123,7 @@ public record ShowObjects(
         out.line(
                 "parcels: %d objects, %.1f MiB",
                 result.objects(), (double) result.octets() / MEBIBYTE);
+        result.warnings().forEach(it -> out.line("warning: %s", it));
         result.trouble().ifPresent(out::failure);
         if (result.lost() > 0) {
             out.failure(

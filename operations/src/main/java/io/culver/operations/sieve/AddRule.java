@@ -15,7 +15,6 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.sieve.language.MailAddress;
-import io.culver.sieve.syntax.SieveLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -80,7 +79,7 @@ public record AddRule(
                 throw new MailException(MailError.ALREADY_EXISTS, "the account has this rule");
             }
             rules.add(rule);
-            requireRoom(rules);
+            requireRoom(rules, ShowSieveLimits.language(on).redirects());
             return filters.with(rules, true);
         });
         rule.forward()
@@ -124,17 +123,15 @@ public record AddRule(
                 address);
     }
 
-    private static void requireRoom(List<Rule> rules) {
+    private static void requireRoom(List<Rule> rules, int redirects) {
         if (rules.size() > FilterLimits.RULES) {
             throw new MailException(
                     MailError.LIMIT, "an account can have " + FilterLimits.RULES + " rules");
         }
         // One message may match all of them.
-        if (rules.stream().flatMap(it -> it.forward().stream()).distinct().count()
-                > SieveLimits.REDIRECTS_MAX) {
+        if (rules.stream().flatMap(it -> it.forward().stream()).distinct().count() > redirects) {
             throw new MailException(
-                    MailError.LIMIT,
-                    "rules can forward to " + SieveLimits.REDIRECTS_MAX + " addresses");
+                    MailError.LIMIT, "rules can forward to " + redirects + " addresses");
         }
     }
 

@@ -13,6 +13,7 @@ public final class SieveTopic implements Topic {
                 new OperationType(ActivateScript.class),
                 new OperationType(AddRule.class),
                 new OperationType(CheckScript.class),
+                new OperationType(ShowSieveLimits.class),
                 new OperationType(DeactivateScript.class),
                 new OperationType(DeleteGlobalScript.class),
                 new OperationType(DeleteScript.class),

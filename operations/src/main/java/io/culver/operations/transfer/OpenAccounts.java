@@ -11,9 +11,9 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.WrongUsage;
+import io.culver.operations.sieve.ShowSieveLimits;
 import io.culver.operations.task.Continuation;
 import io.culver.operations.task.Relay;
-import io.culver.sieve.SieveLanguage;
 import io.culver.transfer.InvalidInputException;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.migration.FollowedMigrations;
@@ -109,7 +109,11 @@ public record OpenAccounts(
                 report -> {
                     var openings = new Openings(earlier, report);
                     var _ =
-                            new FollowedMigrations(service, sources, new SieveLanguage(), openings)
+                            new FollowedMigrations(
+                                            service,
+                                            sources,
+                                            ShowSieveLimits.language(on),
+                                            openings)
                                     .open(
                                             left,
                                             anyway,

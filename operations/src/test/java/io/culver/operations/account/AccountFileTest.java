@@ -197,4 +197,28 @@ class AccountFileTest {
             case Credential.Hash(var written) -> "#" + written;
         };
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    account,password/a,{SSHA}FZHwMnq82ROMeB8Ls0cCNhUrEpiGobmu | 2 a #{SSHA}FZHwMnq82ROMeB8Ls0cCNhUrEpiGobmu {}
+                    account,password/a,!$1$Sh6fgzjX$BCgHbvfhlB0TiGEHfjHbg0    | 2 a #!$1$Sh6fgzjX$BCgHbvfhlB0TiGEHfjHbg0 {}
+                    account,password/a,$ummer$24                      | 2 a $ummer$24 {}
+                    account,password/a,NULL                           | 2 ! a NULL is no password: give one, or * for none
+                    account,password,hash,aliases,quota/a,NULL,*,NULL,NULL | 2 a #* {}
+                    password,account/# new ones/#Summer24,a           | 3 a #Summer24 {}
+                    account,password/#a,old/b,x                       | 3 b x {}
+                    account,password,domain/a,x,@example.org          | 2 a@example.org x {}
+                    account,password,quota/a,x,0                      | 2 a x {STORAGE=Unlimited[]}
+                    account,password,storage/a,x,1.5 GB               | 2 a x {STORAGE=AtMost[amount=1610612736]}
+                    account,password,storage/a,x,2048                 | 2 ! a the limit 2048 is in octets: write its unit, as in 2048M or 2048B
+                    a:{PLAIN}x                                        | 1 a #{PLAIN}x {}
+                    a:$1$s$h:5000:5000::::userdb_quota_rule=*:storage=2048 userdb_quota_rule2=Trash:storage=+1G | 1 a #$1$s$h {STORAGE=AtMost[amount=2097152]}
+                    a:$1$s$h::::::nologin=y                           | 1 ! a the field nologin restricts logins: remove it, and restrict them here
+                    """)
+    void understandsWhatOtherServersExport(String lines, String expected) throws IOException {
+        assertEquals(List.of(expected), read(lines.replace('/', '\n'), StandardCharsets.UTF_8));
+    }
 }

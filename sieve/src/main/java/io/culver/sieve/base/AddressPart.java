@@ -44,7 +44,7 @@ enum AddressPart {
     private Stream<String> of(MailAddress address) {
         String local = address.local();
         int separator = local.indexOf(SEPARATOR);
-        if (this != ALL && address.domain().isEmpty() && !local.isEmpty()) {
+        if (this != ALL && address.domain().isEmpty() != local.isEmpty()) {
             return Stream.empty();
         }
         return switch (this) {

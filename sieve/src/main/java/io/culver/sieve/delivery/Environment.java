@@ -9,10 +9,15 @@ package io.culver.sieve.delivery;
  * @param notificationsMax to how many addresses a script may send notifications about one message
  */
 public record Environment(
-        String host, String version, String remoteIp, Scanners scanners, int notificationsMax) {
+        String host,
+        String version,
+        String remoteIp,
+        Scanners scanners,
+        int notificationsMax,
+        RunLimits limits) {
     /** The same for mail from another MTA. */
     public Environment withRemoteIp(String address) {
-        return new Environment(host, version, address, scanners, notificationsMax);
+        return new Environment(host, version, address, scanners, notificationsMax, limits);
     }
 
     /**

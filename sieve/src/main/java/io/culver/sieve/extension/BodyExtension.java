@@ -42,8 +42,26 @@ public final class BodyExtension implements Grammar.Extension {
                             ? new Wanted.Raw()
                             : types.<Wanted>map(list -> types(run, list))
                                     .orElseGet(Wanted.Prose::new);
-            return matching.matches(run, run.state(Texts.class, Texts::new).of(run, wanted), keys);
+            return matches(run, matching, wanted, keys);
         };
+    }
+
+    private static boolean matches(Run run, Matching matching, Wanted wanted, List<Template> keys) {
+        BodyTexts.Read read = run.state(Texts.class, Texts::new).of(run, wanted);
+        if (read.isWhole()) {
+            return matching.matches(run, read.texts(), keys);
+        }
+        if (matching.isContains()) {
+            int longest = keys.stream().mapToInt(it -> it.expand(run).length()).max().orElse(0);
+            return BodyTexts.anyPiece(
+                    run, wanted, longest, piece -> matching.matches(run, piece, keys));
+        }
+        if (matching.isSearch() && matching.matches(run, read.texts(), keys)) {
+            return true;
+        }
+        throw run.error(
+                "the body is too large for this test: only :contains reads more than %d MiB"
+                        .formatted(run.limits().bodyChars() >> 20));
     }
 
     private static Wanted types(Run run, List<Template> types) {
@@ -54,17 +72,17 @@ public final class BodyExtension implements Grammar.Extension {
     private static final class Texts {
         private static final int KEPT = 3;
 
-        private final Map<Wanted, List<String>> kept = new LinkedHashMap<>();
+        private final Map<Wanted, BodyTexts.Read> kept = new LinkedHashMap<>();
 
-        List<String> of(Run run, Wanted wanted) {
-            List<String> known = kept.get(wanted);
+        BodyTexts.Read of(Run run, Wanted wanted) {
+            BodyTexts.Read known = kept.get(wanted);
             if (known != null) {
                 return known;
             }
             if (kept.size() == KEPT) {
                 kept.remove(kept.keySet().iterator().next());
             }
-            List<String> read = BodyTexts.read(run, wanted);
+            BodyTexts.Read read = BodyTexts.read(run, wanted);
             kept.put(wanted, read);
             return read;
         }

@@ -7,7 +7,6 @@ import io.culver.model.BodyFields;
 import io.culver.model.BodyPart;
 import io.culver.model.Span;
 import io.culver.sieve.language.Run;
-import io.culver.sieve.syntax.SieveLimits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -18,34 +17,71 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 
-/** Reads the texts of the message's body, up to {@link SieveLimits#BODY_CHARS_MAX} characters. */
+/** Reads the texts of the message's body: up to a limit at once, or all of them piece by piece. */
 final class BodyTexts {
+    private static final int PIECE_CHARS = 1 << 18;
+
+    /** Reading takes less time than comparing. */
+    private static final int OCTETS_PER_STEP = 4;
+
     private final Run run;
     private final MessageInput in;
+    private final Optional<Search> search;
     private final List<String> texts = new ArrayList<>();
-    private int charsLeft = SieveLimits.BODY_CHARS_MAX;
-    private long octetsLeft = SieveLimits.BODY_OCTETS_MAX;
+    private int charsLeft;
+    private boolean isFound;
 
-    private BodyTexts(Run run, InputStream message) {
+    /** The texts that a test compares, or their beginning. */
+    record Read(List<String> texts, boolean isWhole) {}
+
+    private record Search(int overlap, Predicate<String> matches) {}
+
+    private BodyTexts(Run run, InputStream message, Optional<Search> search) {
         this.run = run;
         this.in = new MessageInput(message);
+        this.search = search;
+        charsLeft = run.limits().bodyChars();
     }
 
-    /** Reads the texts that a test compares. */
-    static List<String> read(Run run, Wanted wanted) {
+    static Read read(Run run, Wanted wanted) {
+        BodyTexts reader = readAll(run, wanted, Optional.empty());
+        return new Read(forms(reader.texts, wanted), !reader.isFull());
+    }
+
+    /**
+     * Whether a piece of the texts matches.
+     *
+     * @param overlap the characters that each piece repeats of the one before it
+     */
+    static boolean anyPiece(Run run, Wanted wanted, int overlap, Predicate<List<String>> matches) {
+        return readAll(
+                        run,
+                        wanted,
+                        Optional.of(
+                                new Search(
+                                        overlap, it -> matches.test(forms(List.of(it), wanted)))))
+                .isFound;
+    }
+
+    private static BodyTexts readAll(Run run, Wanted wanted, Optional<Search> search) {
         BodyPart message = run.delivery().message().structure();
         try (InputStream octets = run.delivery().content().open()) {
-            var reader = new BodyTexts(run, octets);
+            var reader = new BodyTexts(run, octets, search);
             if (wanted instanceof Wanted.Raw) {
                 reader.add(reader.octets(message.body()));
             } else {
                 reader.read(message, wanted);
             }
-            return wanted instanceof Wanted.Prose ? withVisible(reader.texts) : reader.texts;
+            return reader;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static List<String> forms(List<String> texts, Wanted wanted) {
+        return wanted instanceof Wanted.Prose ? withVisible(texts) : texts;
     }
 
     /**
@@ -89,7 +125,7 @@ final class BodyTexts {
             }
             case BodyPart.Embedded embedded -> {
                 if (isNamed) {
-                    add(octets(embedded.content().header()));
+                    addHeader(embedded.content().header());
                 }
                 read(embedded.content(), wanted);
             }
@@ -97,7 +133,16 @@ final class BodyTexts {
     }
 
     private boolean isFull() {
-        return charsLeft <= 0 || octetsLeft <= 0;
+        return charsLeft <= 0 || isFound;
+    }
+
+    /** Without the empty line. RFC 5173 §5.2 */
+    private void addHeader(Span header) throws IOException {
+        if (search.isPresent()) {
+            add(octets(header));
+        } else {
+            texts.add(take(octets(header)).replaceFirst("(?<=\\A|\n)\r?\n\\z", ""));
+        }
     }
 
     /** The text before the first boundary. RFC 2046 §5.1.1 */
@@ -118,6 +163,10 @@ final class BodyTexts {
     }
 
     private String between(long from, long to) throws IOException {
+        if (to > from && search.isPresent()) {
+            add(octets(new Span(from, to - from)));
+            return "";
+        }
         return to > from ? take(octets(new Span(from, to - from))) : "";
     }
 
@@ -133,25 +182,39 @@ final class BodyTexts {
     }
 
     private InputStream span(Span span) throws IOException {
-        long length = Math.min(span.length(), octetsLeft);
-        octetsLeft -= length;
-        run.spend(length);
-        return in.span(new Span(span.offset(), length));
+        run.spend(span.length() / OCTETS_PER_STEP);
+        return in.span(span);
     }
 
     private void add(Reader reader) {
-        texts.add(take(reader));
+        if (search.isEmpty()) {
+            texts.add(take(reader));
+            return;
+        }
+        String piece = "";
+        boolean hasMore = true;
+        while (hasMore && !isFound) {
+            String next = take(reader, PIECE_CHARS);
+            hasMore = next.length() == PIECE_CHARS;
+            piece = piece.substring(Math.max(0, piece.length() - search.get().overlap())) + next;
+            isFound = search.get().matches().test(piece);
+        }
     }
 
     private String take(Reader reader) {
+        String text = take(reader, charsLeft);
+        charsLeft -= text.length();
+        return text;
+    }
+
+    private static String take(Reader reader, int most) {
         var text = new StringBuilder();
         char[] block = new char[8192];
         try {
             int count = 0;
-            while (count >= 0 && charsLeft > 0) {
-                text.append(block, 0, count);
-                charsLeft -= count;
-                count = reader.read(block, 0, Math.min(block.length, Math.max(charsLeft, 1)));
+            while (count >= 0 && text.length() < most) {
+                count = reader.read(block, 0, Math.min(block.length, most - text.length()));
+                text.append(block, 0, Math.max(count, 0));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 public final class ImapFlagsExtension implements Grammar.Extension {
     @Override
     public void extend(Grammar grammar) {
+        // The name of a draft, which Cyrus and mailcow still accept
+        grammar.capability("imapflags").implies("imap4flags");
         grammar.capability("imap4flags")
                 .command("setflag", in -> change(in, (old, given) -> given))
                 .command("addflag", in -> change(in, Flags::plus))

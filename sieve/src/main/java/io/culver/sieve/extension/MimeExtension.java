@@ -91,7 +91,7 @@ public final class MimeExtension implements Grammar.Extension {
             return Optional.empty();
         }
         return fields.is("text", "html")
-                ? PartText.of(fields, parts.read(part.body(), SieveLimits.BODY_OCTETS_MAX))
+                ? PartText.of(fields, parts.read(part.body(), SieveLimits.HTML_OCTETS_MAX))
                 : PartText.asWritten(fields, parts.read(part.body(), PLAIN_OCTETS_MAX));
     }
 

@@ -4,7 +4,6 @@ import io.culver.model.Flags;
 import io.culver.model.MailboxName;
 import io.culver.model.SpecialUse;
 import io.culver.sieve.delivery.Action;
-import io.culver.sieve.syntax.SieveLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -78,10 +77,10 @@ public final class ActionList {
                 }
             }
         }
-        if (redirects >= SieveLimits.REDIRECTS_MAX) {
+        if (redirects >= run.limits().redirects()) {
             throw run.error(
                     "the message is redirected to more than "
-                            + SieveLimits.REDIRECTS_MAX
+                            + run.limits().redirects()
                             + " addresses");
         }
         add(new Action.Redirect(address, run.header().edited()));
@@ -129,8 +128,8 @@ public final class ActionList {
     /** Adds an action. Fails if it cannot be combined with the others. */
     public void add(Action added) {
         checkCombination(added);
-        if (actions.size() >= SieveLimits.ACTIONS_MAX) {
-            throw run.error("there are more than " + SieveLimits.ACTIONS_MAX + " actions");
+        if (actions.size() >= run.limits().actions()) {
+            throw run.error("there are more than " + run.limits().actions() + " actions");
         }
         actions.add(added);
     }

@@ -110,7 +110,16 @@ public record MailAddress(String local, String domain) {
     private boolean isWrittenIn(String text) {
         return isComplete()
                 && Stream.of(toString(), quoted())
-                        .anyMatch(it -> text.equals(it) || text.endsWith('<' + it + '>'));
+                        .anyMatch(it -> text.equals(it) || endsInBrackets(text, it));
+    }
+
+    private static boolean endsInBrackets(String text, String address) {
+        String open =
+                text.endsWith(">") ? text.substring(0, text.length() - 1).stripTrailing() : "";
+        return open.endsWith(address)
+                && open.substring(0, open.length() - address.length())
+                        .stripTrailing()
+                        .endsWith("<");
     }
 
     /** U+FFFD stands for octets that were no text. */

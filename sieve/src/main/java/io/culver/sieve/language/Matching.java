@@ -8,6 +8,7 @@ import java.util.Optional;
 public final class Matching {
     private static final int[] NONE = {};
     private static final String RELATIONAL = "relational";
+    private static final int SKIPPED_PER_STEP = 32;
 
     private final Comparator comparator;
     private final Type type;
@@ -118,16 +119,13 @@ public final class Matching {
         for (String value : compared) {
             comparator.pay(run, value);
             String folded = comparator.fold(value);
-            int[] characters = isPattern() ? folded.codePoints().toArray() : NONE;
+            int[] characters = type == Type.MATCHES ? folded.codePoints().toArray() : NONE;
             for (String key : keys) {
                 comparator.pay(run, key);
                 boolean isMatch =
                         switch (type) {
                             case IS -> folded.equals(comparator.fold(key));
-                            case CONTAINS ->
-                                    Wildcards.around(comparator.fold(key))
-                                            .match(run, characters, NONE)
-                                            .isPresent();
+                            case CONTAINS -> contains(run, folded, comparator.fold(key));
                             case MATCHES -> matchesPattern(run, value, characters, key);
                             case REGEX -> matchesRegex(run, value, folded, key);
                             case COUNT, VALUE -> {
@@ -141,6 +139,41 @@ public final class Matching {
             }
         }
         return false;
+    }
+
+    /**
+     * The JDK finds a character many times faster than a step, but a whole text in no bounded time.
+     */
+    private static boolean contains(Run run, String text, String key) {
+        if (key.isEmpty()) {
+            return true;
+        }
+        run.spend(text.length() / SKIPPED_PER_STEP);
+        for (int at = text.indexOf(key.charAt(0));
+                at >= 0;
+                at = text.indexOf(key.charAt(0), at + 1)) {
+            int same = 1;
+            while (same < key.length()
+                    && at + same < text.length()
+                    && text.charAt(at + same) == key.charAt(same)) {
+                same++;
+            }
+            run.spend(same);
+            if (same == key.length()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether a text matches if a part of it does. */
+    public boolean isContains() {
+        return type == Type.CONTAINS;
+    }
+
+    /** Whether a match with the beginning of a text can count for all of it. */
+    public boolean isSearch() {
+        return isPattern() || type == Type.REGEX;
     }
 
     private boolean isPattern() {

@@ -162,6 +162,8 @@ final class PosixPattern {
             case 'B' -> add("\\B", 1);
             case '`' -> add("^", 1);
             case '\'' -> add("$", 1);
+            case 'd' -> add("[0-9]", 1);
+            case 'D' -> add("[^0-9]", 1);
             case 'w' -> add("\\w", 1);
             case 'W' -> add("\\W", 1);
             case 's' -> add("[[:space:]]", 1);

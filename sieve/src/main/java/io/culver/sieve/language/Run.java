@@ -3,6 +3,7 @@ package io.culver.sieve.language;
 import io.culver.sieve.delivery.Account;
 import io.culver.sieve.delivery.Delivery;
 import io.culver.sieve.delivery.Outcome.SeenId;
+import io.culver.sieve.delivery.RunLimits;
 import io.culver.sieve.syntax.Position;
 import io.culver.sieve.syntax.SieveException;
 import io.culver.sieve.syntax.SieveLimits;
@@ -26,17 +27,22 @@ public final class Run implements AutoCloseable {
     private Variables variables = Variables.create();
     private @Nullable MimeParts parts;
     private Position position = Position.START;
-    private long steps = SieveLimits.STEPS_MAX;
+    private long steps;
 
     Run(Delivery delivery, Account account, Clock clock, MailHeader header) {
         this.delivery = delivery;
         this.account = account;
         this.clock = clock;
         this.header = header;
+        steps = limits().steps();
     }
 
     public Delivery delivery() {
         return delivery;
+    }
+
+    public RunLimits limits() {
+        return delivery.environment().limits();
     }
 
     public Account account() {
@@ -79,8 +85,9 @@ public final class Run implements AutoCloseable {
 
     /** Adds an id to record after the delivery has succeeded. */
     public void remember(SeenId id) {
-        if (seen.size() >= SieveLimits.ACTIONS_MAX) {
-            throw error("there are more than " + SieveLimits.ACTIONS_MAX + " tests for duplicates");
+        if (seen.size() >= SieveLimits.SEEN_IDS_MAX) {
+            throw error(
+                    "there are more than " + SieveLimits.SEEN_IDS_MAX + " tests for duplicates");
         }
         seen.add(id);
     }

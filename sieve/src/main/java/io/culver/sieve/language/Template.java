@@ -54,7 +54,8 @@ public final class Template {
     private static Optional<Piece> reference(String written, Position at, Compiler script) {
         String name = written.toLowerCase(Locale.ROOT);
         if (NUMBER.matcher(name).matches()) {
-            int number = name.length() > 3 ? Integer.MAX_VALUE : Integer.parseInt(name);
+            String digits = name.replaceFirst("^0+(?=.)", "");
+            int number = digits.length() > 3 ? Integer.MAX_VALUE : Integer.parseInt(digits);
             return Optional.of(new Piece.MatchValue(number));
         }
         boolean isGlobal = name.startsWith(GLOBAL) && script.requires("include");

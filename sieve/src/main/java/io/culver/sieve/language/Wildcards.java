@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A pattern of {@code :matches} or {@code :contains}: {@code *} matches any characters, {@code ?}
- * any single one. Each wildcard matches as little as possible. RFC 5228 §2.7.1, RFC 5229 §3.2
+ * A pattern of {@code :matches}: {@code *} matches any characters, {@code ?} any single one. Each
+ * wildcard matches as little as possible. RFC 5228 §2.7.1, RFC 5229 §3.2
  */
 final class Wildcards {
     private static final int ANY = -1;
@@ -61,16 +61,6 @@ final class Wildcards {
             }
         }
         return origins.build().toArray();
-    }
-
-    /** The pattern of all texts that contain this one. */
-    static Wildcards around(String text) {
-        int[] characters = text.codePoints().toArray();
-        int[] pattern = new int[characters.length + 2];
-        System.arraycopy(characters, 0, pattern, 1, characters.length);
-        pattern[0] = ANY;
-        pattern[pattern.length - 1] = ANY;
-        return new Wildcards(pattern);
     }
 
     /**

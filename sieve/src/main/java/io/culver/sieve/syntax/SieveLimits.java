@@ -22,16 +22,10 @@ public final class SieveLimits {
     // Run
 
     /**
-     * Steps of one run: a command, a test or a compared character is one. All together usually take
-     * less than a second.
+     * Ids that {@code duplicate} records in one run. The limits that operators set are in {@code
+     * RunLimits}.
      */
-    public static final long STEPS_MAX = 100_000_000;
-
-    /** Actions of one run, as in Pigeonhole; also the ids that {@code duplicate} records in it. */
-    public static final int ACTIONS_MAX = 32;
-
-    /** Addresses to which one run may redirect a message, as in Pigeonhole. */
-    public static final int REDIRECTS_MAX = 4;
+    public static final int SEEN_IDS_MAX = 32;
 
     /** Characters of a text after its variables are replaced. */
     public static final int EXPANDED_CHARS_MAX = 256 << 10;
@@ -45,13 +39,8 @@ public final class SieveLimits {
     /** Flags that a script can set on a message or in a variable. */
     public static final int FLAGS_MAX = 100;
 
-    /**
-     * The characters that a body test reads, and the octets from which it decodes them. The rest of
-     * the body is ignored.
-     */
-    public static final int BODY_CHARS_MAX = 1 << 20;
-
-    public static final int BODY_OCTETS_MAX = 4 << 20;
+    /** The octets of HTML in which {@code extracttext} looks for its first characters. */
+    public static final int HTML_OCTETS_MAX = 4 << 20;
 
     // Regular expressions
 

@@ -135,9 +135,10 @@ public final class AccountFromBackup {
         }
         node.stop();
         for (String table : manifest.plan().loadedTables()) {
-            BackupFiles.link(
-                    files.sstables(table),
-                    node.directory(table, Objects.requireNonNull(tables.get(table))));
+            var _ =
+                    BackupFiles.link(
+                            files.sstables(table),
+                            node.directory(table, Objects.requireNonNull(tables.get(table))));
         }
         node.start();
     }

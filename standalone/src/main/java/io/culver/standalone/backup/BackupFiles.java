@@ -120,8 +120,11 @@ final class BackupFiles {
     /**
      * Makes SSTables appear in an empty directory, where Cassandra's programs cannot change them.
      * They are numbered anew, as those of different nodes have the same names.
+     *
+     * @return the data files, by their new names
      */
-    static void link(List<List<Path>> sstables, Path directory) throws IOException {
+    static Map<String, Path> link(List<List<Path>> sstables, Path directory) throws IOException {
+        Map<String, Path> data = new TreeMap<>();
         PrivateFiles.createDirectories(directory);
         int number = 0;
         for (List<Path> sstable : sstables) {
@@ -134,7 +137,11 @@ final class BackupFiles {
                 } else {
                     Files.createSymbolicLink(link, file.toAbsolutePath());
                 }
+                if (name.endsWith(NodeCopy.DATA)) {
+                    data.put(String.valueOf(link.getFileName()), file);
+                }
             }
         }
+        return data;
     }
 }

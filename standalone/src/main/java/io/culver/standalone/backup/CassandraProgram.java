@@ -52,6 +52,22 @@ public record CassandraProgram(Path home, String java) {
         }
     }
 
+    /** Whether it is 4.1, by the name of its jar. */
+    boolean isVersion4() throws IOException {
+        for (Path place : List.of(home, home.resolve("lib"))) {
+            try (Stream<Path> jars = Files.list(place)) {
+                if (jars.anyMatch(
+                        it ->
+                                String.valueOf(it.getFileName())
+                                        .matches(
+                                                "(apache-cassandra|cassandra-all)-4\\..*\\.jar"))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     /**
      * The command that runs a node with these options of the JVM, and none of the installed ones.
      */

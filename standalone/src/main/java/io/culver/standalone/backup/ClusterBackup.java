@@ -157,6 +157,7 @@ public final class ClusterBackup {
         }
         Plan plan;
         Recorded recorded;
+        long accounts;
         try (var cluster = new ClusterSurvey(config)) {
             List<Member> nodes = cluster.members(); // first, as it names a node that is down
             List<Integer> schema = cluster.schemaVersions();
@@ -169,6 +170,7 @@ public final class ClusterBackup {
                         "a newer version of Culver has upgraded keyspace %s: take the backup with that version",
                         config.keyspace());
             }
+            accounts = countAccounts();
             long milliseconds = cluster.now().toEpochMilli();
             recorded = recorded(); // adds the tables of this version
             plan =
@@ -187,7 +189,17 @@ public final class ClusterBackup {
         for (Member node : plan.nodes()) {
             PrivateFiles.createDirectories(directory.resolve(node.address()));
         }
+        AccountCount.write(directory, accounts);
         return beginning;
+    }
+
+    private long countAccounts() {
+        var count = new AtomicLong();
+        try (Store store =
+                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+            store.accounts().directory().forEach(_ -> count.incrementAndGet());
+        }
+        return count.get();
     }
 
     /**

@@ -16,10 +16,12 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
@@ -33,6 +35,11 @@ public final class ClusterRestore {
 
     private static final int LOADERS = 4;
 
+    /** The loader lists its files after these words. It ends with 0 also if it cannot open some. */
+    private static final String STREAMING = "Streaming relevant part of";
+
+    private static final Pattern DATA_FILE = Pattern.compile("\\w+-\\d+-\\w+-Data\\.db");
+
     private final CassandraConfig config;
     private final Path directory;
     private final String loader;
@@ -44,8 +51,9 @@ public final class ClusterRestore {
      * @param begun every change that was acknowledged before this time is restored
      * @param cut the accounts whose logs were cut at a gap
      * @param damaged the accounts that cannot be opened
+     * @param missing by how many they are fewer than just before the backup
      */
-    public record Result(Instant begun, long accounts, long cut, long damaged) {}
+    public record Result(Instant begun, long accounts, long cut, long damaged, long missing) {}
 
     /**
      * Changes nothing yet.
@@ -79,7 +87,9 @@ public final class ClusterRestore {
         var count = new Count();
         try (Store store = target.store();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            keepTombstones(plan, true);
             load(plan, files);
+            keepTombstones(plan, false);
             progress.step("checking the logs of all accounts");
             new RestoredStore(
                             store,
@@ -94,7 +104,13 @@ public final class ClusterRestore {
         try (var survey = new ClusterSurvey(config)) {
             survey.finishRestore(plan.id());
         }
-        return new Result(plan.begun(), count.accounts, count.cut, count.damaged);
+        long missing =
+                AccountCount.read(directory)
+                        - manifest.deleted().size()
+                        - count.accounts
+                        - count.damaged;
+        return new Result(
+                plan.begun(), count.accounts, count.cut, count.damaged, Math.max(0, missing));
     }
 
     private void checkCluster(Manifest manifest, Optional<String> expected) {
@@ -123,6 +139,13 @@ public final class ClusterRestore {
                         "Cassandra's clock shows %s, and the backup is of %s: set the clock",
                         cluster.now(), plan.begun());
             }
+        }
+    }
+
+    /** A tombstone that is dropped before its row has arrived would let the row live again. */
+    private void keepTombstones(Plan plan, boolean keeps) {
+        try (var survey = new ClusterSurvey(config)) {
+            survey.keepTombstones(plan.loadedTables(), keeps);
         }
     }
 
@@ -158,7 +181,7 @@ public final class ClusterRestore {
     private void load(String what, List<List<Path>> sstables, Path place)
             throws IOException, InterruptedException {
         progress.step(what);
-        BackupFiles.link(sstables, place);
+        Map<String, Path> skipped = BackupFiles.link(sstables, place);
         String hosts =
                 config.contactPoints().stream()
                         .map(InetSocketAddress::getHostString)
@@ -171,7 +194,20 @@ public final class ClusterRestore {
                                         loader,
                                         Shell.quote(hosts),
                                         config.contactPoints().getFirst().getPort(),
-                                        Shell.quote(place)));
+                                        Shell.quote(place)),
+                        line -> {
+                            if (line.contains(STREAMING)) {
+                                DATA_FILE
+                                        .matcher(line)
+                                        .results()
+                                        .forEach(it -> skipped.remove(it.group()));
+                            }
+                        });
+        if (!skipped.isEmpty()) {
+            throw new BackupException(
+                    "%s failed: the loader has skipped %d SSTables, such as %s; use that of the Cassandra version that wrote them, and do not hide its output",
+                    what, skipped.size(), skipped.values().iterator().next());
+        }
         PrivateFiles.deleteDirectory(place);
     }
 

@@ -15,6 +15,7 @@ public final class NodeCommands {
 
     private final String remote;
     private final String nodetool;
+    private final String start;
 
     /**
      * Checks the first command.
@@ -22,14 +23,16 @@ public final class NodeCommands {
      * @param remote runs its last argument as a line of the shell on the node whose address is in
      *     place of {@code {}}
      * @param nodetool the program on the nodes, with its options
+     * @param start the directory in which Cassandra was started on the nodes; may be empty
      */
-    public NodeCommands(String remote, String nodetool) {
+    public NodeCommands(String remote, String nodetool, String start) {
         if (!remote.contains(ADDRESS)) {
             throw new BackupException(
                     "--on needs {} for the address of the node, as in 'ssh root@{}'");
         }
         this.remote = remote;
         this.nodetool = nodetool;
+        this.start = start;
     }
 
     private String on(Member node, String line) {
@@ -78,9 +81,14 @@ public final class NodeCommands {
         return lines;
     }
 
-    private static String find(Plan plan, String directory) {
-        return "cd %s && find . -path \"./*/snapshots/%s/*\" -type f"
-                .formatted(Shell.quote(directory + "/" + plan.keyspace()), plan.tag());
+    private String find(Plan plan, String directory) {
+        Path place = Path.of(start).resolve(directory).resolve(plan.keyspace());
+        String otherwise =
+                place.isAbsolute()
+                        ? ""
+                        : " || { echo \"Cassandra has a relative data directory: give --node-directory\" >&2; false; }";
+        return "cd %s%s && find . -path \"./*/snapshots/%s/*\" -type f"
+                .formatted(Shell.quote(place), otherwise, plan.tag());
     }
 
     String clear(Plan plan, Member node) {

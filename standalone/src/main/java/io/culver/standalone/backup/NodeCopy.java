@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,7 +31,8 @@ final class NodeCopy {
     static final String SUMS = "SHA256SUMS";
     private static final Pattern SUM =
             Pattern.compile("(\\p{XDigit}{64}) [ *]\\./((?:\\w[\\w.-]*/){3}\\w[\\w.-]*)");
-    private static final String DATA = "Data.db";
+    static final String DATA = "Data.db";
+    private static final String TOC = "TOC.txt";
     private static final int BUFFER_OCTETS = 1 << 20;
 
     private final Plan plan;
@@ -68,11 +70,7 @@ final class NodeCopy {
         for (String table : plan.tables().keySet()) {
             for (JsonNode data : snapshotManifest(table).path("files")) {
                 String sstable = plan.snapshot(table) + "/" + data.asText().replace(DATA, "");
-                for (String component :
-                        Files.readAllLines(
-                                listed(sstable + "TOC.txt"), StandardCharsets.ISO_8859_1)) {
-                    var _ = listed(sstable + component);
-                }
+                checkComponents(sstable);
             }
         }
         MessageDigest list = Sha256.create();
@@ -82,6 +80,21 @@ final class NodeCopy {
             octets += Files.size(listed(file.getKey()));
         }
         return new Manifest.Copy(HexFormat.of().formatHex(list.digest()), octets);
+    }
+
+    /** An SSTable that Cassandra has streamed to the node has no table of its components. */
+    private void checkComponents(String sstable) throws IOException {
+        List<String> components = new ArrayList<>(List.of(DATA, "Statistics.db"));
+        components.addAll(
+                sstable.endsWith("-bti-")
+                        ? List.of("Partitions.db", "Rows.db")
+                        : List.of("Index.db"));
+        components.add(sums.containsKey(sstable + "CRC.db") ? "CRC.db" : "CompressionInfo.db");
+        if (sums.containsKey(sstable + TOC)) {
+            components.addAll(
+                    Files.readAllLines(listed(sstable + TOC), StandardCharsets.ISO_8859_1));
+        }
+        components.forEach(it -> listed(sstable + it));
     }
 
     private JsonNode snapshotManifest(String table) throws IOException {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Runs lines of the shell on this machine. */
@@ -30,6 +31,12 @@ final class Shell {
      * @param what names the line if it fails; the line itself may have a password
      */
     static List<String> run(String what, String line) throws IOException, InterruptedException {
+        return run(what, line, _ -> {});
+    }
+
+    /** The same, and passes on each line that it prints. */
+    static List<String> run(String what, String line, Consumer<String> printed)
+            throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
             process.getOutputStream().close();
@@ -37,6 +44,7 @@ final class Shell {
             output.lines()
                     .filter(it -> !it.isBlank() && !it.startsWith("\t"))
                     .forEach(it -> {
+                        printed.accept(it);
                         last.add(it.strip());
                         if (last.size() > KEPT_LINES) {
                             last.removeFirst();

@@ -52,6 +52,10 @@ final class TemporaryCassandra implements AutoCloseable {
             read_request_timeout: 60s
             write_request_timeout: 60s
             """;
+
+    /** Without it, 5.0 reads only the SSTables of 4.1. That version does not know the key. */
+    private static final String ALL_FORMATS = "storage_compatibility_mode: NONE\n";
+
     private static final String LOGGING =
             """
             <configuration>
@@ -84,7 +88,8 @@ final class TemporaryCassandra implements AutoCloseable {
             address = new InetSocketAddress(loopback, clients.getLocalPort());
             Files.writeString(
                     directory.resolve("cassandra.yaml"),
-                    YAML.replace("{tls}", TLS)
+                    (YAML + (program.isVersion4() ? "" : ALL_FORMATS))
+                            .replace("{tls}", TLS)
                             .replace("{partitioner}", partitioner)
                             .replace("{storage}", Integer.toString(nodes.getLocalPort()))
                             .replace("{native}", Integer.toString(clients.getLocalPort()))

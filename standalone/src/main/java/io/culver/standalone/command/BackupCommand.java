@@ -49,6 +49,13 @@ public final class BackupCommand implements Callable<Integer> {
             description = "nodetool on the nodes, with its options (default: ${DEFAULT-VALUE}).")
     private String nodetool = "nodetool";
 
+    @Option(
+            names = "--node-directory",
+            paramLabel = "DIR",
+            description =
+                    "Where Cassandra was started on the nodes, if its data directory is relative.")
+    private String nodeDirectory = "";
+
     /** What to do for a cluster; without any, the command prints a script. */
     private static final class Mode {
         @Option(
@@ -82,13 +89,13 @@ public final class BackupCommand implements Callable<Integer> {
             return whole(new ClusterBackup(cluster.require(), directory, progress).finish());
         }
         if (mode.remote != null) {
-            var commands = new NodeCommands(mode.remote, nodetool);
+            var commands = new NodeCommands(mode.remote, nodetool, nodeDirectory);
             return whole(new ClusterBackup(cluster.require(), directory, progress).take(commands));
         }
         Optional<CassandraConfig> cassandra = cluster.find();
         if (cassandra.isPresent()) {
             return new ClusterBackup(cassandra.get(), directory, progress)
-                    .script(new NodeCommands("ssh {}", nodetool), finishing());
+                    .script(new NodeCommands("ssh {}", nodetool, nodeDirectory), finishing());
         }
         Optional<Instant> until;
         try (AdministrationClient client = service.connect()) {

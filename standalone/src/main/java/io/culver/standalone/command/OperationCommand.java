@@ -14,6 +14,7 @@ import io.culver.operations.api.Paged;
 import io.culver.operations.api.Pages;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.TextForms;
+import io.culver.operations.api.Warns;
 import io.culver.operations.api.WrongUsage;
 import io.culver.operations.file.DeleteFile;
 import io.culver.operations.grpc.OperationsClient;
@@ -221,6 +222,9 @@ final class OperationCommand implements Callable<Integer>, Output {
                     Pages.joined(isJson() ? operation.forJson() : operation, client::run), this);
         } else {
             operation.print(client.run(operation), this);
+        }
+        if (operation instanceof Warns it) {
+            it.warnings().forEach(text -> note("warning: " + text));
         }
     }
 

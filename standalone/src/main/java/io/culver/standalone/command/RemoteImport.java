@@ -1,8 +1,11 @@
 package io.culver.standalone.command;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
+import io.culver.operations.grpc.OperationsClient;
+import io.culver.operations.sieve.ShowSieveLimits;
 import io.culver.operations.transfer.ImportMail;
 import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
@@ -148,7 +151,7 @@ final class RemoteImport {
             Path records = service.migrationRecords();
             var means =
                     new ServerImport.Means(
-                            client, records, new SourceFiles(records), new SieveLanguage());
+                            client, records, new SourceFiles(records), language(client));
             return work.run(means, wanted, atOnce, new MigrationOutput(command, bar))
                     ? 0
                     : CommandLine.ExitCode.SOFTWARE;
@@ -215,5 +218,15 @@ final class RemoteImport {
     private Migrations.Account account(String there, Secret secret, LoginName here) {
         return new Migrations.Account(
                 new RemoteLogin(there, Optional.ofNullable(master), secret), here);
+    }
+
+    /** With the limits of the service. Those of earlier versions are the standard ones. */
+    private static SieveLanguage language(AdministrationClient client) {
+        try {
+            return new SieveLanguage(
+                    new OperationsClient(client.channel()).run(new ShowSieveLimits()));
+        } catch (MailException _) {
+            return new SieveLanguage();
+        }
     }
 }

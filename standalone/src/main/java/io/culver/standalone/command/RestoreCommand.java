@@ -56,6 +56,11 @@ public final class RestoreCommand implements Callable<Integer> {
         if (result.cut() > 0) {
             out.println("logs cut at a gap after that time: " + result.cut());
         }
+        if (result.missing() > 0) {
+            out.println(
+                    "%d accounts fewer than just before the backup: unless they were deleted for good then, restore another one"
+                            .formatted(result.missing()));
+        }
         if (result.damaged() > 0) {
             out.println("damaged accounts: " + result.damaged());
         }

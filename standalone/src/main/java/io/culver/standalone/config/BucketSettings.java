@@ -19,6 +19,14 @@ public interface BucketSettings {
 
     String secretKeyFile();
 
+    String sessionTokenFile();
+
+    String stsEndpoint();
+
+    String role();
+
+    String identityTokenFile();
+
     String authority();
 
     boolean pathStyle();

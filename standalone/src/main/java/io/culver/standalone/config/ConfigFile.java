@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,11 +9,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.Tag;
+import org.yaml.snakeyaml.representer.Representer;
+import org.yaml.snakeyaml.resolver.Resolver;
 
 /** Reads configuration files into a map with keys such as {@code culver.imap.port}. */
 public final class ConfigFile {
@@ -26,7 +31,7 @@ public final class ConfigFile {
             if (in == null) {
                 throw new IllegalStateException(DEFAULTS + " is not on the class path");
             }
-            return flat(DEFAULTS, in);
+            return flat(DEFAULTS, in, new Resolver());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -39,8 +44,11 @@ public final class ConfigFile {
      */
     public static Map<String, Object> read(Path file) {
         Map<String, Object> values;
-        try (InputStream in = Files.newInputStream(file)) {
-            values = flat(file.toString(), in);
+        Map<String, Object> typed;
+        try {
+            byte[] octets = Files.readAllBytes(file);
+            values = flat(file.toString(), new ByteArrayInputStream(octets), new Resolver());
+            typed = flat(file.toString(), new ByteArrayInputStream(octets), new AsTyped());
         } catch (NoSuchFileException e) {
             throw new ConfigurationException("no such configuration file: " + file, e);
         } catch (IOException e) {
@@ -57,15 +65,35 @@ public final class ConfigFile {
                                 + " (culver.yml in the source lists all keys)");
             }
         }
+        values.replaceAll((key, value) ->
+                known.get(key) instanceof String && !value.equals("")
+                        ? typed.getOrDefault(key, value)
+                        : value);
         return values;
     }
 
-    private static Map<String, Object> flat(String name, InputStream in) {
+    /** Takes every value for text: YAML reads the password 01234567 as the number 342391. */
+    private static final class AsTyped extends Resolver {
+        @Override
+        protected void addImplicitResolvers() {
+            addImplicitResolver(Tag.MERGE, MERGE, "<");
+        }
+    }
+
+    private static Map<String, Object> flat(String name, InputStream in, Resolver types) {
         Map<String, Object> flat = new LinkedHashMap<>();
         try {
             var options = new LoaderOptions();
             options.setAllowDuplicateKeys(false);
-            Object root = new Yaml(new SafeConstructor(options)).load(in);
+            var unused = new DumperOptions();
+            Object root =
+                    new Yaml(
+                                    new SafeConstructor(options),
+                                    new Representer(unused),
+                                    unused,
+                                    options,
+                                    types)
+                            .load(in);
             if (root instanceof Map<?, ?> map) {
                 flatten("", map, flat);
             } else if (root != null) {

@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.culver.sieve.delivery.RunLimits;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 
@@ -12,4 +13,26 @@ public record FilterSettings(
         @Property(name = "culver.sieve.notifications") int notifications,
         @Property(name = "culver.sieve.spam-header") String spamHeader,
         @Property(name = "culver.sieve.spam-score-max") double spamScoreMax,
-        @Property(name = "culver.sieve.virus-header") String virusHeader) {}
+        @Property(name = "culver.sieve.virus-header") String virusHeader,
+        @Property(name = "culver.sieve.redirects") int redirects,
+        @Property(name = "culver.sieve.actions") int actions,
+        @Property(name = "culver.sieve.million-steps") int millionSteps,
+        @Property(name = "culver.sieve.body-mebibytes") int bodyMebibytes) {
+    /**
+     * @throws ConfigurationException if one is out of range
+     */
+    public RunLimits limits() {
+        int most = NumberRange.between(1, 1000, "culver.sieve.actions", actions);
+        return new RunLimits(
+                1_000_000L
+                        * NumberRange.between(
+                                1, 10_000, "culver.sieve.million-steps", millionSteps),
+                most,
+                NumberRange.between(
+                        0,
+                        most,
+                        "culver.sieve.redirects, which count among culver.sieve.actions,",
+                        redirects),
+                NumberRange.between(1, 64, "culver.sieve.body-mebibytes", bodyMebibytes) << 20);
+    }
+}

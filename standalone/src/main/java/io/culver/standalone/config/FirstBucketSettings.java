@@ -13,6 +13,10 @@ public record FirstBucketSettings(
         @Property(name = "culver.objects.secret-key") String secretKey,
         @Property(name = "culver.objects.access-key-file") String accessKeyFile,
         @Property(name = "culver.objects.secret-key-file") String secretKeyFile,
+        @Property(name = "culver.objects.session-token-file") String sessionTokenFile,
+        @Property(name = "culver.objects.sts-endpoint") String stsEndpoint,
+        @Property(name = "culver.objects.role") String role,
+        @Property(name = "culver.objects.identity-token-file") String identityTokenFile,
         @Property(name = "culver.objects.authority") String authority,
         @Property(name = "culver.objects.path-style") boolean pathStyle)
         implements BucketSettings {

@@ -3,9 +3,12 @@ package io.culver.standalone.config;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.operations.account.QuotaAmount;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The limits of accounts that have no limits of their own. */
 @Singleton
@@ -36,5 +39,13 @@ public record QuotaSettings(
         } catch (ConfigurationException e) {
             throw new ConfigurationException(key + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Limits that are valid, and likely mistakes. */
+    public List<String> warnings() {
+        return QuotaAmount.doubts(
+                Optional.of(new QuotaAmount(storage)),
+                Optional.of(new QuotaAmount(messages)),
+                Optional.of(new QuotaAmount(mailboxes)));
     }
 }

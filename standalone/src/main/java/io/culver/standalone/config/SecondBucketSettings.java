@@ -13,6 +13,10 @@ public record SecondBucketSettings(
         @Property(name = "culver.objects.second.secret-key") String secretKey,
         @Property(name = "culver.objects.second.access-key-file") String accessKeyFile,
         @Property(name = "culver.objects.second.secret-key-file") String secretKeyFile,
+        @Property(name = "culver.objects.second.session-token-file") String sessionTokenFile,
+        @Property(name = "culver.objects.second.sts-endpoint") String stsEndpoint,
+        @Property(name = "culver.objects.second.role") String role,
+        @Property(name = "culver.objects.second.identity-token-file") String identityTokenFile,
         @Property(name = "culver.objects.second.authority") String authority,
         @Property(name = "culver.objects.second.path-style") boolean pathStyle)
         implements BucketSettings {

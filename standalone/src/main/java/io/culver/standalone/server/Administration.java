@@ -6,6 +6,7 @@ import io.culver.operations.OperationService;
 import io.culver.operations.api.Surroundings;
 import io.culver.operations.sieve.RelaySetting;
 import io.culver.proto.routing.Nodes;
+import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.Settings;
@@ -58,7 +59,8 @@ final class Administration {
                                         settings.http().outsideAddresses(),
                                         new RelaySetting(!settings.lmtp().relay().isEmpty()),
                                         settings.throttle().limits(),
-                                        settings.accounts().passwordRules())));
+                                        settings.accounts().passwordRules(),
+                                        new SieveLanguage(settings.filters().limits()))));
         services = new ArrayList<>(service.administrationServices(token, search));
         services.add(operations.forOperator(token));
     }

@@ -10,6 +10,7 @@ import io.culver.standalone.server.netty.Authorities;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.s3.S3Bucket;
 import io.culver.storage.bucket.s3.S3Config;
+import io.culver.storage.bucket.s3.S3Credentials;
 import io.culver.storage.codec.SealingKeys;
 import java.io.IOException;
 import java.net.URI;
@@ -26,12 +27,6 @@ import javax.net.ssl.X509TrustManager;
 
 /** Opens the buckets that {@code culver.objects} names. */
 public final class Buckets {
-    /**
-     * Idle connections that the JDK keeps for one server; its default of 5 would close most after
-     * each request.
-     */
-    private static final String CONNECTIONS = "64";
-
     private Buckets() {}
 
     /** Sends no request. Absent without an endpoint. The caller closes the buckets. */
@@ -45,7 +40,7 @@ public final class Buckets {
             }
             return Optional.empty();
         }
-        System.getProperties().putIfAbsent("http.maxConnections", CONNECTIONS);
+
         SealingKeys keys = KeyFiles.read("culver.objects.keys", settings.keys());
         try {
             var times =
@@ -91,14 +86,7 @@ public final class Buckets {
                             bucket.region(),
                             bucket.bucket(),
                             bucket.pathStyle(),
-                            secret(
-                                    prefix + ".access-key",
-                                    bucket.accessKey(),
-                                    bucket.accessKeyFile()),
-                            secret(
-                                    prefix + ".secret-key",
-                                    bucket.secretKey(),
-                                    bucket.secretKeyFile()),
+                            credentials(bucket),
                             authorities(bucket)));
         } catch (URISyntaxException e) {
             throw new ConfigurationException(
@@ -106,6 +94,30 @@ public final class Buckets {
         } catch (IllegalArgumentException e) {
             throw new ConfigurationException(prefix + "." + e.getMessage(), e);
         }
+    }
+
+    private static S3Credentials credentials(BucketSettings bucket) {
+        String prefix = bucket.prefix();
+        List<String> identity =
+                List.of(bucket.stsEndpoint(), bucket.role(), bucket.identityTokenFile());
+        if (identity.stream().allMatch(String::isEmpty)) {
+            return new S3Credentials.Keys(
+                    secret(prefix + ".access-key", bucket.accessKey(), bucket.accessKeyFile()),
+                    secret(prefix + ".secret-key", bucket.secretKey(), bucket.secretKeyFile()),
+                    Optional.of(bucket.sessionTokenFile())
+                            .filter(it -> !it.isEmpty())
+                            .map(it -> secret(prefix + ".session-token", "", it)));
+        }
+        if (identity.contains("") || !(bucket.accessKey() + bucket.accessKeyFile()).isEmpty()) {
+            throw new ConfigurationException(
+                    "set all of %s.sts-endpoint, role and identity-token-file, and no access-key"
+                            .formatted(prefix));
+        }
+        var _ = secret(prefix + ".identity-token", "", bucket.identityTokenFile());
+        return new S3Credentials.WebIdentity(
+                URI.create(bucket.stsEndpoint()),
+                bucket.role(),
+                Path.of(bucket.identityTokenFile()));
     }
 
     private static Optional<X509TrustManager> authorities(BucketSettings bucket) {

@@ -130,6 +130,11 @@ public final class CulverServer implements AutoCloseable {
                     .log(
                             "Second factors and other secrets are stored unencrypted; set culver.mailbox.credential-keys");
         }
+        if (role == Role.ALL || role == Role.MAILBOX) {
+            settings.quota()
+                    .warnings()
+                    .forEach(it -> log.atWarn().addKeyValue("cause", it).log("Check culver.quota"));
+        }
     }
 
     /** Starts the warm-up of a process with all roles; others have had theirs. Returns at once. */

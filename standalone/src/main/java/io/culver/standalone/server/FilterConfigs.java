@@ -4,7 +4,6 @@ import io.culver.lmtp.filter.FilterConfig;
 import io.culver.lmtp.filter.RedirectSender;
 import io.culver.sieve.delivery.Environment;
 import io.culver.sieve.language.MailHeader;
-import io.culver.sieve.syntax.SieveLimits;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.FilterSettings;
 import io.culver.standalone.config.NumberRange;
@@ -43,13 +42,19 @@ final class FilterConfigs {
         int notifications =
                 NumberRange.between(
                         0,
-                        SieveLimits.ACTIONS_MAX,
+                        settings.limits().actions(),
                         "culver.sieve.notifications",
                         settings.notifications());
         return new FilterConfig(
                 scripts("culver.sieve.before", settings.before()),
                 scripts("culver.sieve.after", settings.after()),
-                new Environment(host, version == null ? "" : version, "", scanners, notifications),
+                new Environment(
+                        host,
+                        version == null ? "" : version,
+                        "",
+                        scanners,
+                        notifications,
+                        settings.limits()),
                 redirectSender(settings.redirectSender()));
     }
 

@@ -65,7 +65,10 @@ final class FrontendRoles {
             InetSocketAddress address =
                     Addresses.of(
                             "culver.sieve", settings.imap().address(), settings.sieve().port());
-            scripts = Optional.of(started.serveScripts(address, new SieveLanguage()));
+            scripts =
+                    Optional.of(
+                            started.serveScripts(
+                                    address, new SieveLanguage(settings.filters().limits())));
             scripts.ifPresent(it -> process.listens("managesieve", it));
         }
     }

@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.Date;
 import java.util.List;
 import java.util.Properties;
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 /** Writes an automatic reply as a message. RFC 5230 §5 */
@@ -30,7 +31,7 @@ final class ReplyMessage {
 
     /** Fields that are written here, also if the script's MIME entity has them. */
     private static final String[] OWN = {
-        "From", "To", "Subject", "Auto-Submitted", "In-Reply-To", "References"
+        "From", "To", "Subject", "Auto-Submitted", "In-Reply-To", "References", "Message-ID"
     };
 
     /** How a MIME entity begins. Any other text would end up in the header, unseen. */
@@ -41,7 +42,7 @@ final class ReplyMessage {
     /** Fails with {@code CANNOT} if the script's MIME entity is malformed. */
     static byte[] of(AutomaticReply reply, Instant now) {
         var octets = new ByteArrayOutputStream();
-        octets.writeBytes(header(reply).getBytes(UTF_8));
+        octets.writeBytes(header(reply, now).getBytes(UTF_8));
         try {
             MimeMessage body = body(reply);
             body.setSentDate(Date.from(now));
@@ -59,10 +60,14 @@ final class ReplyMessage {
         return octets.toByteArray();
     }
 
-    private static String header(AutomaticReply reply) {
+    private static String header(AutomaticReply reply, Instant now) {
         String from = SmtpAddresses.withAsciiDomain(reply.from());
         List<String> thread = reply.references();
-        return MailLines.addressField("From", reply.fromName(), from)
+        UUID id = UUID.nameUUIDFromBytes((now + " " + reply).getBytes(UTF_8));
+        String domain =
+                from.contains("@") ? from.substring(from.lastIndexOf('@') + 1) : "culver.invalid";
+        return "Message-ID: <%s@%s>\r\n".formatted(id, domain)
+                + MailLines.addressField("From", reply.fromName(), from)
                 + MailLines.addressField("To", "", SmtpAddresses.withAsciiDomain(reply.to()))
                 + MailLines.field("Subject", reply.subject())
                 + MailLines.field("Auto-Submitted", "auto-replied")

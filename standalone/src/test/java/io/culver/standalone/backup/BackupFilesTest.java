@@ -62,12 +62,13 @@ class BackupFilesTest {
         return folder.resolve("it's a backup");
     }
 
-    /** The second node has two data directories. */
+    /** The first node has a relative data directory, the second has two. */
     @BeforeEach
     void takeSnapshots() throws IOException {
+        Files.createDirectory(folder.resolve("bin"));
         List<Member> nodes =
                 List.of(
-                        new Member(UUID.randomUUID(), "10.0.0.1", List.of(folder + "/one")),
+                        new Member(UUID.randomUUID(), "10.0.0.1", List.of("bin/../one")),
                         new Member(
                                 UUID.randomUUID(),
                                 "10.0.0.2",
@@ -96,7 +97,9 @@ class BackupFilesTest {
         crc.update(node.getBytes(StandardCharsets.UTF_8));
         Files.writeString(place.resolve(DATA), node);
         Files.writeString(place.resolve("nb-7-big-Digest.crc32"), Long.toString(crc.getValue()));
-        Files.writeString(place.resolve("nb-7-big-Filter.db"), "filter");
+        for (String component : List.of("Filter", "Index", "Statistics", "CompressionInfo")) {
+            Files.writeString(place.resolve("nb-7-big-" + component + ".db"), component);
+        }
         Files.writeString(
                 place.resolve("nb-7-big-TOC.txt"), "Data.db\nDigest.crc32\nFilter.db\nTOC.txt\n");
         Files.writeString(
@@ -110,7 +113,8 @@ class BackupFilesTest {
         for (Member node : plan.nodes()) {
             Files.createDirectories(backup().resolve(node.address()));
             for (String line :
-                    new NodeCommands("NODE={} sh -c", "nodetool").copy(plan, node, backup())) {
+                    new NodeCommands("NODE={} sh -c", "nodetool", folder.toString())
+                            .copy(plan, node, backup())) {
                 var _ = Shell.run("the copy", line);
             }
         }
@@ -152,7 +156,7 @@ class BackupFilesTest {
         try (Stream<Path> files = Files.walk(backup().resolve("10.0.0.2"))) {
             all = files.filter(Files::isRegularFile).toList();
         }
-        assertEquals(5 * TABLES.size() + 1, all.size());
+        assertEquals(8 * TABLES.size() + 1, all.size());
         for (Path file : all) {
             byte[] sound = Files.readAllBytes(file);
             Files.delete(file);
@@ -227,9 +231,28 @@ class BackupFilesTest {
     @Test
     void sstablesOfAllNodesGetNamesOfTheirOwn() throws Exception {
         Path links = folder.resolve("links");
-        BackupFiles.link(copy().sstables("login"), links);
+        var _ = BackupFiles.link(copy().sstables("login"), links);
         assertEquals("one", Files.readString(links.resolve("nb-1-big-Data.db")));
         assertEquals("two a", Files.readString(links.resolve("nb-2-big-Data.db")));
         assertFalse(Files.isSymbolicLink(links.resolve("nb-2-big-TOC.txt")));
+    }
+
+    @Test
+    void anSstableThatWasStreamedNeedsItsComponentsButNoTableOfThem() throws Exception {
+        Path place = folder.resolve("one/culver/" + plan.snapshot("login"));
+        Files.delete(place.resolve("nb-7-big-TOC.txt"));
+        finish();
+        assertEquals(BEGUN, ClusterBackup.check(backup(), SILENT));
+        Files.delete(place.resolve("nb-7-big-Index.db"));
+        assertRefused("nb-7-big-Index.db", this::finish);
+    }
+
+    @Test
+    void aRelativeDataDirectoryNamesTheOption() {
+        String line =
+                new NodeCommands("NODE={} sh -c", "nodetool", "")
+                        .copy(plan, plan.nodes().getFirst(), folder)
+                        .getFirst();
+        assertRefused("give --node-directory", () -> Shell.run("the copy", line));
     }
 }

@@ -3,6 +3,7 @@ package io.culver.standalone.backup;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.testkit.cassandra.OperatorPrograms;
@@ -16,6 +17,7 @@ import java.security.KeyStore;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
@@ -59,6 +61,11 @@ class TemporaryCassandraIT {
             for (int port : ports) {
                 shakeHands(node.config().access().tls().orElseThrow().get(), port);
                 assertThrows(IOException.class, () -> shakeHands(stranger, port));
+            }
+            node.stop();
+            try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
+                // A node that writes the format of 5.0 also reads it.
+                assertTrue(files.anyMatch(it -> it.toString().matches(".*/oa-.*-Data.db")));
             }
         }
         assertFalse(Files.exists(directory));

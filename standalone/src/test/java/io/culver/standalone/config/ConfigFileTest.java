@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Every key has a default and can be set. Unknown keys and wrong values are refused. */
 class ConfigFileTest {
@@ -42,7 +44,7 @@ class ConfigFileTest {
               http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
-              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, spam-header: s, spam-score-max: 7.5, virus-header: v}
+              sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v}
               auth: {enabled: true, address: au, port: 31, socket: as}
               lookup: {enabled: true, address: lo, port: 32, socket: ls}
               accounts: {default-domain: example.org, password-length: 12}
@@ -65,11 +67,16 @@ class ConfigFileTest {
                 secret-key: s
                 access-key-file: af
                 secret-key-file: sf
+                session-token-file: tf
+                sts-endpoint: se
+                role: ro
+                identity-token-file: if
                 authority: t
                 path-style: false
                 second:
                   {endpoint: e2, bucket: b2, region: r2, access-key: a2, secret-key: s2, access-key-file: af2,
-                   secret-key-file: sf2, authority: t2, path-style: true}
+                   secret-key-file: sf2, session-token-file: tf2, sts-endpoint: se2, role: ro2,
+                   identity-token-file: if2, authority: t2, path-style: true}
                 delete-rows: true
                 single-copy: false
                 keys: k
@@ -221,10 +228,14 @@ class ConfigFileTest {
         try (Settings settings =
                 Settings.of(
                         ConfigFile.read(Files.writeString(folder.resolve("culver.yml"), ALL)))) {
-            var first = new FirstBucketSettings("e", "b", "r", "a", "s", "af", "sf", "t", false);
+            var first =
+                    new FirstBucketSettings(
+                            "e", "b", "r", "a", "s", "af", "sf", "tf", "se", "ro", "if", "t",
+                            false);
             var second =
                     new SecondBucketSettings(
-                            "e2", "b2", "r2", "a2", "s2", "af2", "sf2", "t2", true);
+                            "e2", "b2", "r2", "a2", "s2", "af2", "sf2", "tf2", "se2", "ro2", "if2",
+                            "t2", true);
             assertEquals(
                     new ObjectSettings(
                             first,
@@ -252,7 +263,9 @@ class ConfigFileTest {
         assertEquals(new HttpSettings(true, "ha", 443, "hc", "hk", "tp", 5, "pt"), settings.http());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());
-        assertEquals(new FilterSettings("b", "a", "r", 3, "s", 7.5, "v"), settings.filters());
+        assertEquals(
+                new FilterSettings("b", "a", "r", 3, "s", 7.5, "v", 9, 10, 11, 12),
+                settings.filters());
     }
 
     @Test
@@ -349,5 +362,13 @@ class ConfigFileTest {
         Path file = folder.resolve("bad.yml");
         Files.writeString(file, "culver: [1, 2");
         assertThrows(ConfigurationException.class, () -> ConfigFile.read(file));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"01234567", "1_000", "1e3", "no", "12:30", "2026-01-01", "0x1F"})
+    void aTextStaysAsTyped(String text) throws IOException {
+        Path file =
+                Files.writeString(folder.resolve("culver.yml"), "culver.spam.password: " + text);
+        assertEquals(Map.of("culver.spam.password", text), ConfigFile.read(file));
     }
 }

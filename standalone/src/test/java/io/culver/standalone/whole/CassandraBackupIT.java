@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.standalone.administration.AdministrationClient;
@@ -21,10 +23,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -162,7 +166,11 @@ class CassandraBackupIT {
         refuses("failed: no space", restore + " --loader failing");
         refuses("A backup is being restored", "./culver serve --config new.yml");
         refuses("has parts of another backup", restore.replace("today", "by-hand"));
+        OperatorPrograms.script(programs().bin().resolve("silent"), "#!/bin/sh\n");
+        refuses("the loader has skipped", restore + " --loader silent");
+        assertTrue(graceDays(node, "credential") > 10_000);
         String said = run(restore);
+        assertEquals(10, graceDays(node, "credential"));
         assertTrue(said.contains(": " + LOGINS.size() + "\n"), said);
         refuses(
                 "old mail of this store is in a bucket",
@@ -171,12 +179,32 @@ class CassandraBackupIT {
             assertTrue(
                     run(documented("account verify --all --content", "data/store"))
                             .contains("fay"));
-            assertEquals(mail, culver.mail());
+            assertEquals(withoutValidity(mail), withoutValidity(culver.mail()));
+            List<String> restored = culver.mail();
+            assertNotEquals(mail, restored);
             refuses("run 'culver objects adopt'", "./culver objects move");
             run("./culver objects adopt; ./culver objects move");
-            assertEquals(mail, culver.mail());
+            assertEquals(restored, culver.mail());
             run(documented("account resync"));
             culver.append("ada", "INBOX", 10);
+        }
+        programs().reach(List.of(node));
+        said = run(documented(TAKE).replace("today", "streamed").replace("culver.yml", "new.yml"));
+        assertTrue(said.contains("streamed is whole"), said);
+    }
+
+    private static long graceDays(CassandraProcess node, String table) {
+        try (var session =
+                CqlSession.builder()
+                        .addContactPoint(node.contactPoint())
+                        .withLocalDatacenter("datacenter1")
+                        .build()) {
+            Row row =
+                    session.execute(
+                                    "SELECT gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = 'culver' AND table_name = ?",
+                                    table)
+                            .one();
+            return Duration.ofSeconds(Objects.requireNonNull(row).getInt(0)).toDays();
         }
     }
 

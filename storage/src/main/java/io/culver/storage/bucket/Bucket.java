@@ -33,6 +33,9 @@ public interface Bucket extends AutoCloseable {
     /** Deletes an object; succeeds if it does not exist. */
     void delete(String object);
 
+    /** Asks for the bucket's rules, and whether it keeps versions. */
+    BucketPolicy policy();
+
     @Override
     void close();
 

@@ -37,9 +37,12 @@ public final class ClusterSurvey implements AutoCloseable {
             """;
     private static final String TABLES =
             """
-            SELECT table_name, id FROM system_schema.tables WHERE keyspace_name = ?
+            SELECT table_name, id, gc_grace_seconds FROM system_schema.tables WHERE keyspace_name = ?
             """;
     private static final String VERSIONS = "schema_version";
+
+    /** Added to {@code gc_grace_seconds}, so that the usual value is known after a failure. */
+    private static final int DECADES = 1_000_000_000;
 
     private final CassandraConfig config;
     private final CqlSession session;
@@ -153,6 +156,35 @@ public final class ClusterSurvey implements AutoCloseable {
                 ? read(() -> versions.find(SchemaMigrator.RESTORING))
                         .map(SchemaVersionTable.Work::runner)
                 : Optional.empty();
+    }
+
+    /** The {@code gc_grace_seconds} of the keyspace's tables, by name. */
+    private Map<String, Integer> graceSeconds() {
+        Map<String, Integer> tables = new TreeMap<>();
+        for (Row row : read(() -> session.execute(TABLES, config.keyspace()).all())) {
+            tables.put(Columns.text(row, "table_name"), row.getInt("gc_grace_seconds"));
+        }
+        return tables;
+    }
+
+    /**
+     * Keeps compactions from dropping the tombstones of these tables, or lets them again. Can be
+     * repeated. Meanwhile the tables take no conditional writes: Cassandra would refuse their time
+     * to live.
+     */
+    public void keepTombstones(List<String> tables, boolean keeps) {
+        Map<String, Integer> wanted = new TreeMap<>();
+        graceSeconds()
+                .forEach((table, seconds) -> {
+                    if (tables.contains(table) && keeps != (seconds >= DECADES)) {
+                        wanted.put(table, keeps ? seconds + DECADES : seconds - DECADES);
+                    }
+                });
+        try {
+            new SchemaMigrator(session, config).setGraceSeconds(wanted);
+        } catch (DriverException e) {
+            throw new StartFailure(config, e).whileOpening();
+        }
     }
 
     /** Lets other processes use the keyspace into which this backup was restored. */

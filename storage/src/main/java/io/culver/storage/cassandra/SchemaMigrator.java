@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
@@ -129,6 +130,16 @@ final class SchemaMigrator {
         }
         applyAll(FILES, 1);
         applyAll(ADDITIONS, FIRST_ADDITION);
+    }
+
+    /** Sets the {@code gc_grace_seconds} of tables, and waits until all nodes know them. */
+    void setGraceSeconds(Map<String, Integer> tables) {
+        tables.forEach((table, seconds) -> {
+            run(
+                    "ALTER TABLE %s.%s WITH gc_grace_seconds = %d"
+                            .formatted(config.keyspace(), table, seconds));
+            awaitAgreement();
+        });
     }
 
     /** Whether this version of Culver knows a recorded version. */

@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -45,6 +47,9 @@ public final class FakeS3 implements S3Server {
     private volatile Transport transport = Transport.SOUND;
     private volatile Duration latency = Duration.ZERO;
     private volatile CountDownLatch resumed = new CountDownLatch(0);
+    private final Map<String, String> settings = new ConcurrentHashMap<>();
+    private volatile Predicate<String> isArchived = _ -> false;
+    private volatile String sessionToken = "";
 
     /** What can go wrong between client and server. */
     public enum Transport {
@@ -79,6 +84,29 @@ public final class FakeS3 implements S3Server {
         resumed.countDown();
         resumed = new CountDownLatch(next == Transport.HANGS ? 1 : 0);
         transport = next;
+    }
+
+    /**
+     * Sets the response to a question about the bucket.
+     *
+     * @param question {@code lifecycle} or {@code versioning}
+     * @param xml empty: the key may not ask
+     */
+    public void say(String question, String xml) {
+        settings.put(question, xml);
+    }
+
+    /** Refuses to return the objects of these names, as AWS does once a rule has archived them. */
+    public void archive(Predicate<String> names) {
+        isArchived = names;
+    }
+
+    /**
+     * Accepts only requests with this session token. It is also an STS, which returns a web
+     * identity as the token.
+     */
+    public void requireSessionToken(String token) {
+        sessionToken = token;
     }
 
     /** Adds a time to each request. */
@@ -120,6 +148,13 @@ public final class FakeS3 implements S3Server {
     private void respond(HttpExchange exchange, byte[] body)
             throws IOException, FakeObjects.Refusal {
         String[] path = exchange.getRequestURI().getPath().split("/", 3);
+        if (exchange.getRequestMethod().equals("POST")) {
+            assumeRole(exchange, body);
+            return;
+        }
+        if (!header(exchange, "X-Amz-Security-Token").equals(sessionToken)) {
+            throw new FakeObjects.Refusal(400, "ExpiredToken");
+        }
         if (!header(exchange, "Authorization").contains("Credential=" + ACCESS_KEY + "/")) {
             throw new FakeObjects.Refusal(403, "InvalidAccessKeyId");
         }
@@ -131,7 +166,7 @@ public final class FakeS3 implements S3Server {
             requests.add(exchange.getRequestMethod() + " " + name);
         }
         switch (name.isEmpty() ? "LIST" : exchange.getRequestMethod()) {
-            case "LIST" -> list(exchange);
+            case "LIST" -> describe(exchange);
             case "GET" -> get(exchange, name);
             case "PUT" -> {
                 objects.put(name, Octets.wrap(body));
@@ -147,6 +182,9 @@ public final class FakeS3 implements S3Server {
 
     /** The JDK's server sets {@code Date} itself, so a wrong clock shows as S3 reports it. */
     private void get(HttpExchange exchange, String name) throws IOException, FakeObjects.Refusal {
+        if (isArchived.test(name)) {
+            throw new FakeObjects.Refusal(403, "InvalidObjectState");
+        }
         Matcher range = RANGE.matcher(header(exchange, "Range"));
         boolean isRange = range.matches() && transport != Transport.IGNORES_RANGES;
         long offset = isRange ? Long.parseLong(range.group(1)) : 0;
@@ -185,6 +223,45 @@ public final class FakeS3 implements S3Server {
                         0,
                         transport == Transport.BREAKS ? octets.length / 2 : octets.length);
         exchange.getResponseBody().flush();
+    }
+
+    private void describe(HttpExchange exchange) throws IOException, FakeObjects.Refusal {
+        String question = exchange.getRequestURI().getRawQuery().replace("=", "");
+        String xml = settings.get(question);
+        if (xml != null && xml.isEmpty()) {
+            throw new FakeObjects.Refusal(403, "AccessDenied");
+        }
+        if (xml != null) {
+            send(exchange, 200, text(xml));
+        } else if (question.equals("lifecycle")) {
+            throw new FakeObjects.Refusal(404, "NoSuchLifecycleConfiguration");
+        } else if (question.equals("versioning")) {
+            send(exchange, 200, text("<VersioningConfiguration/>"));
+        } else {
+            list(exchange);
+        }
+    }
+
+    /** The keys are about to expire, so the client asks for each request. */
+    private static void assumeRole(HttpExchange exchange, byte[] form) throws IOException {
+        String token =
+                new String(form, StandardCharsets.UTF_8)
+                        .replaceAll(".*WebIdentityToken=(\\w+).*", "$1");
+        send(
+                exchange,
+                200,
+                text(
+                        """
+                        <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult><Credentials>
+                        <AccessKeyId>%s</AccessKeyId><SecretAccessKey>%s</SecretAccessKey>
+                        <SessionToken>%s</SessionToken><Expiration>%s</Expiration>
+                        </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                        """
+                                .formatted(
+                                        ACCESS_KEY,
+                                        SECRET_KEY,
+                                        token,
+                                        Instant.now().plusSeconds(30))));
     }
 
     private void list(HttpExchange exchange) throws IOException, FakeObjects.Refusal {

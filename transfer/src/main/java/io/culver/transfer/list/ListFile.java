@@ -16,10 +16,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -151,8 +154,17 @@ public final class ListFile {
         }
     }
 
+    /** Whether the first line that is neither empty nor a comment matches. */
+    public boolean beginsWith(Pattern line) {
+        return head.lines()
+                .filter(it -> !it.isBlank() && !it.startsWith("#"))
+                .findFirst()
+                .filter(line.asMatchPredicate())
+                .isPresent();
+    }
+
     /** Passes on each line with its number, and returns how many there are. */
-    private long scanLines(BiConsumer<Long, String> consumer) throws IOException {
+    public long scanLines(BiConsumer<Long, String> consumer) throws IOException {
         long number = 0;
         try (var text = new TextReader(source.open(), name);
                 var reader = new BufferedReader(text)) {
@@ -194,7 +206,7 @@ public final class ListFile {
         Matcher named = SEPARATOR_LINE.matcher(head);
         Matcher first = FIRST_FIELD.matcher(head);
         String delimiter = named.find() ? named.group(1) : first.find() ? first.group(1) : ",";
-        scan(delimiter, row -> visit(row, columns.names(), visitor));
+        scan(delimiter, true, row -> visit(row, columns.names(), visitor));
     }
 
     private void visitBelow(Cells header, String delimiter, Visitor visitor) throws IOException {
@@ -207,9 +219,18 @@ public final class ListFile {
                         < header.filled().size()) {
             throw noHeader();
         }
+        // A password can begin with the sign of comments.
+        boolean isKeyFirst = names.getFirst().equals(columns.names().getFirst());
         scan(
                 delimiter,
+                isKeyFirst,
                 row -> {
+                    if (!isKeyFirst
+                            && row.cells.getFirst().startsWith("#")
+                            && (row.line < header.line
+                                    || row.cells.size() < header.filled().size())) {
+                        return true;
+                    }
                     if (row.line < header.line && !isTitle(row)) {
                         visitor.invalid(new Row(row.line, Map.of()), "is above the header");
                     }
@@ -220,9 +241,27 @@ public final class ListFile {
     }
 
     private InvalidInputException noHeader() {
+        String repeated =
+                head
+                        .lines()
+                        .limit(1)
+                        .flatMap(it -> Stream.of(it.split("[,;|\\t]")))
+                        .map(it -> trimmed(it.replace("\"", "")))
+                        .collect(
+                                Collectors.groupingBy(
+                                        it -> columns.find(it).orElse(""),
+                                        TreeMap::new,
+                                        Collectors.toList()))
+                        .entrySet()
+                        .stream()
+                        .filter(it -> !it.getKey().isEmpty() && it.getValue().size() > 1)
+                        .map(it ->
+                                "; " + String.join(" and ", it.getValue()) + " are the same column")
+                        .collect(Collectors.joining());
         return new InvalidInputException(
                 "the first line must name each column once, such as "
-                        + String.join(",", columns.names().subList(0, 3)));
+                        + String.join(",", columns.names().subList(0, 3))
+                        + repeated);
     }
 
     /** A row that begins with a name, and has more, would be an account. */
@@ -235,7 +274,7 @@ public final class ListFile {
     private Optional<Cells> findHeader(String delimiter) throws IOException {
         List<Cells> top = new ArrayList<>();
         try {
-            scan(delimiter, row -> top.add(row) && top.size() < TOP_ROWS);
+            scan(delimiter, true, row -> top.add(row) && top.size() < TOP_ROWS);
         } catch (InvalidInputException _) {
             // Quotes need not fit a delimiter that is not the file's.
         }
@@ -277,12 +316,13 @@ public final class ListFile {
      * Passes on the rows that are not empty, for as long as the consumer returns true. Removes
      * spaces around values, which people write after commas, but not within quotes.
      */
-    private void scan(String delimiter, Predicate<Cells> consumer) throws IOException {
+    private void scan(String delimiter, boolean hasComments, Predicate<Cells> consumer)
+            throws IOException {
         CSVFormat format =
                 CSVFormat.DEFAULT
                         .builder()
                         .setDelimiter(delimiter)
-                        .setCommentMarker('#')
+                        .setCommentMarker(hasComments ? Character.valueOf('#') : null)
                         .setIgnoreEmptyLines(true)
                         .setIgnoreSurroundingSpaces(true)
                         .get();

@@ -13,6 +13,11 @@ import java.util.stream.Stream;
 
 /** Converts paths of files to folder names, by the conventions of the mail programs. */
 final class FolderPath {
+    /** The file that marks a Maildir of Evolution. */
+    static final String EVOLUTION = "..maildir++";
+
+    private static final Pattern OF_EVOLUTION = Pattern.compile("_2E|_5F");
+
     private static final Pattern ENDING = Pattern.compile("(?i)\\.(?:mbox|mbx|mbs|txt)$");
 
     /**
@@ -84,6 +89,13 @@ final class FolderPath {
                                     : Stream.of(plain(level));
                         })
                         .map(FolderPath::decode));
+    }
+
+    /** The same for Evolution, which escapes dots and underscores. */
+    static String ofEvolution(List<String> levels) {
+        return OF_EVOLUTION
+                .matcher(ofMaildir(levels))
+                .replaceAll(it -> it.group().equals("_2E") ? "." : "_");
     }
 
     private static String plain(String level) {

@@ -49,7 +49,12 @@ final class FolderPlan {
                         .findFirst()
                         .map(Subscriptions::parse);
         for (String maildir : survey.maildirs()) {
-            add(maildir, FolderPath.ofMaildir(below(levels(maildir))));
+            List<String> levels = below(levels(maildir));
+            add(
+                    maildir,
+                    survey.octets(Item.parent(maildir), FolderPath.EVOLUTION).isPresent()
+                            ? FolderPath.ofEvolution(levels)
+                            : FolderPath.ofMaildir(levels));
         }
         for (Item item : survey.items()) {
             name(item).ifPresent(name -> add(key(item), name));

@@ -27,7 +27,7 @@ final class Survey {
                             MaildirKeywords.FILES,
                             MhSequences.FILES,
                             Subscriptions.FILES,
-                            List.of(ExportIndex.FILE))
+                            List.of(ExportIndex.FILE, FolderPath.EVOLUTION))
                     .flatMap(List::stream)
                     .toList();
 

@@ -3,7 +3,6 @@ package io.culver.transfer.migration;
 import io.culver.model.AnnotationName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.Uidls;
 import io.culver.model.sieve.ScriptLanguage;
@@ -16,21 +15,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** One run for one account: reads the other server, and passes on what the service asks for. */
 final class AccountFollower implements MigrationListener {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
-    private static final UidSet ALL = UidSet.of(new Uid(1), new Uid(Uid.MAX));
 
     private final FollowSource source;
     private final Migrations.Account account;
@@ -102,18 +97,21 @@ final class AccountFollower implements MigrationListener {
         FollowedAccount.Folder folder = layout.account().folders().get(position);
         long validity = folder.validity().value();
         long before = leftOut;
-        List<RemoteMessage> messages;
+        FolderListing listing;
         Set<String> flags = new TreeSet<>();
         try {
-            messages =
+            listing =
                     folder.messages() == 0
-                            ? List.of()
-                            : remote.requestWithRetries(it -> list(it, name, folder, flags::add));
+                            ? FolderListing.NONE
+                            : remote.requestWithRetries(
+                                    it -> FolderListing.read(it, name, folder, flags::add));
         } catch (ServerRefusedException e) {
             leftOut(name, reason(e));
             return;
         }
         flags.forEach(it -> leftOut(name + ", the flag " + it, "it cannot be stored"));
+        listing.empty().forEach(it -> note(name + ", UID " + it.value(), MessageFetch.EMPTY));
+        List<RemoteMessage> messages = listing.messages();
         UidSet uids = call.list(position, messages.stream().map(AccountFollower::listed).toList());
         List<RemoteMessage> wanted =
                 messages.stream().filter(it -> uids.contains(it.uid())).toList();
@@ -135,7 +133,7 @@ final class AccountFollower implements MigrationListener {
             call.endFolder(false, true);
             throw e;
         }
-        call.endFolder(false, leftOut > before);
+        call.endFolder(false, leftOut > before || listing.lacksModSeqs());
     }
 
     private static FollowedAccount.Listed listed(RemoteMessage it) {
@@ -152,33 +150,6 @@ final class AccountFollower implements MigrationListener {
         return e instanceof MessageFetch.ChangedException
                 ? "it was deleted or got a new UIDVALIDITY during the copy"
                 : String.valueOf(e.getMessage());
-    }
-
-    private static List<RemoteMessage> list(
-            RemoteConnection connection,
-            String name,
-            FollowedAccount.Folder folder,
-            Consumer<String> invalidFlags)
-            throws IOException {
-        if (connection.examine(name) != folder.validity().value()) {
-            throw new MessageFetch.ChangedException();
-        }
-        String items =
-                "(UID FLAGS INTERNALDATE RFC822.SIZE"
-                        + (folder.highest() > 0 ? " MODSEQ" : "")
-                        + (connection.hasCapability("SAVEDATE") ? " SAVEDATE)" : ")");
-        List<RemoteMessage> all = new ArrayList<>();
-        connection.fetch(ALL, items, all::add, invalidFlags);
-        all.removeIf(it -> it.size() == 0 && it.date().isEmpty()); // unsolicited, about flags
-        all.sort(Comparator.comparingLong(it -> it.numbers().position()));
-        for (int i = 1; i < all.size(); i++) {
-            if (all.get(i).uid().compareTo(all.get(i - 1).uid()) <= 0) {
-                throw new ServerRefusedException(
-                        "its UIDs do not ascend: %d follows %d"
-                                .formatted(all.get(i).uid().value(), all.get(i - 1).uid().value()));
-            }
-        }
-        return all;
     }
 
     private Optional<Uidls> uidls(RemoteMail remote, SourceLayout layout, Uidls stored) {
@@ -238,6 +209,8 @@ final class AccountFollower implements MigrationListener {
                     UserScripts.of(all)
                             .activate(name)
                             .forEach((key, value) -> all.put(key, value.orElseThrow()));
+                    language.failureAtDelivery(it.text())
+                            .ifPresent(reason -> leftOut(where, reason));
                 } else if (it.isActive()) {
                     leftOut(
                             where,

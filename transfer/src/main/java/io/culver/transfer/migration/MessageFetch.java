@@ -21,6 +21,9 @@ import java.util.function.BiConsumer;
 final class MessageFetch {
     private static final String ITEMS = "(UID FLAGS INTERNALDATE BODY.PEEK[])";
 
+    /** A full disk leaves such messages. They have nothing that could be lost. */
+    static final String EMPTY = "is empty, and is not taken over";
+
     /** A message that is fetched alone is left out after this many lost connections. */
     private static final int LOST_ALONE_MAX = 2;
 
@@ -134,6 +137,11 @@ final class MessageFetch {
             return; // an unsolicited response about changed flags
         }
         Octets content = message.content().get();
+        if (content.size() == 0 && listed.size() == 0) {
+            missing.remove(message.uid());
+            listener.note(where(listed), EMPTY);
+            return;
+        }
         if (content.size() == 0) {
             leaveOut(listed, "the server sends no content");
             return;

@@ -186,6 +186,14 @@ final class RemoteConnection implements AutoCloseable {
         return hasCapability("CONDSTORE") || hasCapability("QRESYNC");
     }
 
+    /**
+     * Whether it is known to add up the entries of an access list: Cyrus and Culver do. Each lists
+     * its rights in an order of its own.
+     */
+    boolean addsUpRights() {
+        return hasCapability("RIGHTS=kxte") || hasCapability("RIGHTS=kxten");
+    }
+
     /** The rights of each identifier; none if the server has no ACL. */
     List<ACL> acl(String name) throws IOException {
         try {

@@ -1,6 +1,5 @@
 package io.culver.transfer.migration;
 
-import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.NameForm;
 import io.culver.model.QuotaResource;
@@ -13,16 +12,15 @@ import io.culver.transfer.grpc.FollowedAccount;
 import jakarta.mail.Quota;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.eclipse.angus.mail.imap.ACL;
+import java.util.function.BinaryOperator;
 import org.eclipse.angus.mail.imap.protocol.ListInfo;
 import org.eclipse.angus.mail.imap.protocol.Status;
 
@@ -60,22 +58,17 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
         }
         List<FollowedAccount.Folder> found = new ArrayList<>();
         List<String> names = new ArrayList<>();
-        Set<SpecialUse> uses = new HashSet<>();
         for (Map.Entry<MailboxName, ListInfo> it : folders.entrySet()) {
             String name = it.getValue().name;
             Optional<SpecialUse> use =
                     RemoteFolders.use(it.getValue()).filter(_ -> !it.getKey().isInbox());
-            if (use.isPresent() && !uses.add(use.get())) {
-                listener.note(name, "another folder has the special use " + use.get().attribute());
-                use = Optional.empty();
-            }
             try {
                 found.add(
                         folder(
                                 connection.status(name),
                                 it.getKey(),
                                 use,
-                                rights(connection, name, user, listener)));
+                                SourceRights.of(connection, name, user, listener)));
                 names.add(name);
             } catch (ServerRefusedException e) {
                 listener.leftOut(name, "the server refuses: " + e.getMessage());
@@ -87,7 +80,11 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
         }
         return new SourceLayout(
                 names,
-                new FollowedAccount(found, subscriptions, quota(connection), form.annotations()),
+                new FollowedAccount(
+                        withSingleUses(found, listener),
+                        subscriptions,
+                        quota(connection),
+                        form.annotations()),
                 names.size() < folders.size());
     }
 
@@ -161,27 +158,44 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
                 rights);
     }
 
-    /** Leaves out the owner, and those who may only post: Cyrus gives that right to anyone. */
-    private static Map<String, Rights> rights(
-            RemoteConnection connection, String folder, String user, MigrationListener listener)
-            throws IOException {
-        Map<String, Rights> all = new LinkedHashMap<>();
-        for (ACL it : connection.acl(folder)) {
-            String sign = it.getName().startsWith("-") ? "-" : "";
-            String who =
-                    it.getName()
-                            .substring(sign.length())
-                            .replaceFirst("^group:", "\\$")
-                            .replaceFirst("^authenticated$", "anyone");
-            String letters = it.getRights().toString().replaceAll("[^lrswipkxteacd]", "");
-            if (!who.equals("owner") && !who.equalsIgnoreCase(user) && !letters.matches("p?")) {
-                try {
-                    all.put(sign + new LoginName(who).value(), Rights.parse(letters));
-                } catch (IllegalArgumentException e) {
-                    listener.leftOut(
-                            folder + ", the rights of " + who, String.valueOf(e.getMessage()));
-                }
+    /**
+     * Dovecot gives a special use to several names. The fullest folder is the one in use; among
+     * equals, that of the usual name.
+     */
+    private static List<FollowedAccount.Folder> withSingleUses(
+            List<FollowedAccount.Folder> folders, MigrationListener listener) {
+        Map<SpecialUse, FollowedAccount.Folder> chosen = new HashMap<>();
+        for (FollowedAccount.Folder it : folders) {
+            it.use()
+                    .ifPresent(use ->
+                            chosen.merge(
+                                    use,
+                                    it,
+                                    BinaryOperator.maxBy(
+                                            Comparator.comparingLong(
+                                                            FollowedAccount.Folder::messages)
+                                                    .thenComparing(each ->
+                                                            use.attribute()
+                                                                    .equalsIgnoreCase(
+                                                                            "\\" + each.name())))));
+        }
+        List<FollowedAccount.Folder> all = new ArrayList<>();
+        for (FollowedAccount.Folder it : folders) {
+            Optional<SpecialUse> use = it.use().filter(each -> it.equals(chosen.get(each)));
+            if (!use.equals(it.use())) {
+                listener.note(
+                        it.name().value(),
+                        "another folder has the special use " + it.use().orElseThrow().attribute());
             }
+            all.add(
+                    new FollowedAccount.Folder(
+                            it.name(),
+                            it.validity(),
+                            it.next(),
+                            it.highest(),
+                            it.messages(),
+                            use,
+                            it.rights()));
         }
         return all;
     }

@@ -48,7 +48,7 @@ final class AccountPage {
     }
 
     private static Response setQuota(Visit visit) {
-        QuotaAmount storage = visit.form().requiredTyped("storage", Amounts::parse);
+        QuotaAmount storage = visit.form().requiredTyped("storage", QuotaAmount::new);
         var _ =
                 visit.run(
                         new ChangeQuota(

@@ -80,7 +80,8 @@ final class DomainsPage {
     /** Absent if the form lacks the field, as for callers who may not change it. */
     private static Optional<QuotaAmount> amount(Form form, String field, String ifEmpty) {
         return form.fields().containsKey(field)
-                ? form.typed(field, Amounts::parse).or(() -> Optional.of(new QuotaAmount(ifEmpty)))
+                ? form.typed(field, QuotaAmount::new)
+                        .or(() -> Optional.of(new QuotaAmount(ifEmpty)))
                 : Optional.empty();
     }
 

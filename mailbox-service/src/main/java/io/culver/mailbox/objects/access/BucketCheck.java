@@ -7,12 +7,15 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
+import io.culver.storage.bucket.BucketPolicy;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -37,6 +40,7 @@ final class BucketCheck {
     private final Clock clock;
     private final RandomGenerator random;
     private final Pause pause;
+    private volatile List<String> warnings = List.of();
 
     BucketCheck(
             List<Bucket> buckets,
@@ -108,6 +112,29 @@ final class BucketCheck {
             }
         }
         renew(found, own, depth);
+        askForPolicies();
+    }
+
+    /** Not every server announces its rules with each object. */
+    private void askForPolicies() {
+        Map<Bucket, BucketPolicy> policies = new LinkedHashMap<>();
+        buckets.forEach(it -> policies.put(it, it.policy()));
+        warnings =
+                policies.entrySet().stream()
+                        .flatMap(it ->
+                                it.getValue().warnings().stream()
+                                        .map(text -> "bucket " + it.getKey().name() + " " + text))
+                        .toList();
+        policies.forEach((bucket, policy) ->
+                policy.fault()
+                        .ifPresent(fault -> {
+                            throw new BucketException(bucket, fault);
+                        }));
+    }
+
+    /** What the servers have said at the last check that needs no pause. */
+    List<String> warnings() {
+        return warnings;
     }
 
     private Installation own(List<Marks> found) {
@@ -193,7 +220,14 @@ final class BucketCheck {
     private BucketMark write(
             Bucket bucket, String object, BucketMark mark, Predicate<BucketMark> isRight) {
         for (int attempt = 1; ; attempt++) {
-            bucket.put(object, List.of(mark.octets()));
+            try {
+                bucket.put(object, List.of(mark.octets()));
+            } catch (BucketException e) {
+                // Some servers take one write a second to a name. Another node's mark may do.
+                if (e.fault() != BucketFault.BUSY || attempt == READ_BACKS) {
+                    throw e;
+                }
+            }
             Optional<BucketMark> read = read(bucket, object).filter(isRight);
             if (read.isEmpty()) {
                 pause.forAbout(BETWEEN_READS);

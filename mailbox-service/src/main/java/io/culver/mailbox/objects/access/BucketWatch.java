@@ -9,6 +9,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
@@ -33,6 +34,11 @@ public final class BucketWatch {
     private volatile Optional<Failure> failure = Optional.empty();
 
     private record Failure(BucketException cause, Instant until) {}
+
+    /** The last read of mail that has failed. It is repeated until it succeeds. */
+    private volatile Optional<Unread> unread = Optional.empty();
+
+    private record Unread(Bucket bucket, String object, long offset, BucketException cause) {}
 
     /**
      * @param round the time after which failed work is tried again
@@ -72,6 +78,7 @@ public final class BucketWatch {
 
     private void run(BucketCheck.Depth depth) {
         checking.lock();
+        List<String> warned = warnings();
         try {
             check.run(depth);
             if (fault.isPresent()) {
@@ -84,8 +91,48 @@ public final class BucketWatch {
             fault = Optional.of(e);
             throw e;
         } finally {
+            warnings().stream()
+                    .filter(it -> !warned.contains(it))
+                    .forEach(it ->
+                            log.atWarn().addKeyValue("cause", it).log("Bucket needs attention"));
             checking.unlock();
         }
+        readAgain();
+    }
+
+    /** Raises the alarm until this object can be read: the checks read only small ones. */
+    public void readFailed(Bucket bucket, String object, long offset, BucketException cause) {
+        if (unread.filter(it -> it.cause.fault() == cause.fault()).isEmpty()) {
+            log.atError()
+                    .addKeyValue("cause", cause.getMessage())
+                    .addKeyValue("object", object)
+                    .log("Old mail cannot be read");
+        }
+        unread = Optional.of(new Unread(bucket, object, offset, cause));
+    }
+
+    private void readAgain() {
+        unread.ifPresent(it -> {
+            try {
+                var _ = it.bucket.get(it.object, it.offset, 1);
+                unread = unread.filter(last -> !last.equals(it));
+            } catch (BucketException e) {
+                readFailed(it.bucket, it.object, it.offset, e);
+            }
+        });
+    }
+
+    /** Fails while a read of mail that has failed still does. */
+    public void requireReadable() {
+        readAgain();
+        unread.ifPresent(it -> {
+            throw it.cause;
+        });
+    }
+
+    /** What operators should know of the buckets, though they can be used. */
+    public List<String> warnings() {
+        return check.warnings();
     }
 
     private void logIfNew(BucketException e) {
@@ -129,8 +176,10 @@ public final class BucketWatch {
 
     /** The cause of the alarm. */
     public Optional<BucketException> trouble() {
-        return fault.or(
-                () -> failure.filter(it -> it.until.isAfter(clock.instant())).map(Failure::cause));
+        return fault.or(() -> unread.map(Unread::cause))
+                .or(() ->
+                        failure.filter(it -> it.until.isAfter(clock.instant()))
+                                .map(Failure::cause));
     }
 
     /** Whether a bucket has this store's id now. Fails with {@link BucketException}. */

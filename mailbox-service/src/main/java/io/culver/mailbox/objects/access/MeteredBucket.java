@@ -2,6 +2,7 @@ package io.culver.mailbox.objects.access;
 
 import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
+import io.culver.storage.bucket.BucketPolicy;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.List;
@@ -45,6 +46,11 @@ final class MeteredBucket implements Bucket {
     @Override
     public void delete(String object) {
         run("delete", () -> bucket.delete(object));
+    }
+
+    @Override
+    public BucketPolicy policy() {
+        return bucket.policy();
     }
 
     private void run(String method, Runnable request) {

@@ -49,6 +49,7 @@ final class RowDeletion {
             visit.waitsUntil(due);
             return;
         }
+        environment.watch().requireReadable();
         AccountId account = visit.account();
         visit.beforeDeleting(() -> {
             neighbours.requireReadersEverywhere();

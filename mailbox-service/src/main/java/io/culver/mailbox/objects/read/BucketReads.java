@@ -35,7 +35,7 @@ final class BucketReads {
     private final Semaphore free;
 
     BucketReads(List<Bucket> buckets, BucketWatch watch, long octets) {
-        this.sources = buckets.stream().map(Source::new).toList();
+        this.sources = buckets.stream().map(it -> new Source(it)).toList();
         this.watch = watch;
         room = Math.toIntExact(octets / KIBIBYTE);
         free = new Semaphore(room, true);
@@ -67,7 +67,7 @@ final class BucketReads {
                         return found;
                     }
                 } catch (BucketException _) {
-                    hasFailed = true; // it is counted, and the next check names the cause
+                    hasFailed = true; // the watch knows the cause
                 }
             }
             if (hasFailed) {
@@ -126,7 +126,7 @@ final class BucketReads {
      * A bucket. While it fails it gets one request at a time, so that the others need not wait for
      * it.
      */
-    private static final class Source {
+    private final class Source {
         private final Bucket bucket;
         private final AtomicInteger failures = new AtomicInteger();
         private final Semaphore trial = new Semaphore(1);
@@ -164,6 +164,9 @@ final class BucketReads {
                 return found;
             } catch (BucketException e) {
                 failures.updateAndGet(it -> Math.min(it + 1, ObjectLimits.FAILED_READS));
+                if (!Thread.currentThread().isInterrupted()) {
+                    watch.readFailed(bucket, extent.object(), extent.start(), e);
+                }
                 throw e;
             }
         }

@@ -4,6 +4,7 @@ import io.culver.model.Octets;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
+import io.culver.storage.bucket.BucketPolicy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -11,7 +12,6 @@ import java.io.SequenceInputStream;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Clock;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
@@ -25,40 +25,34 @@ import java.util.function.Supplier;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.LifecycleRule;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
+import software.amazon.awssdk.services.sts.model.StsException;
 
 /** A bucket behind the S3 protocol. Uses no conditional writes, versions or multipart uploads. */
 public final class S3Bucket implements Bucket {
-    /** A user waits for a read. */
-    private static final Duration READ_SILENCE = Duration.ofSeconds(4);
-
-    private static final Duration WRITE_SILENCE = Duration.ofMinutes(1);
-
-    /** Enough for 16 MiB at 256 kbit/s. */
-    private static final Duration LONGEST = Duration.ofMinutes(10);
-
     private static final int PARTIAL_CONTENT = 206;
     private static final int NOT_SATISFIABLE = 416;
+    private static final int NOT_IMPLEMENTED = 501;
 
     /** Of a server's text in a message. */
     private static final int DETAIL_LENGTH = 200;
 
     private final S3Config config;
     private final Clock clock;
-    private final S3Client reading;
-    private final S3Client writing;
+    private final S3Clients clients;
 
     /** Sends no request yet. */
     public S3Bucket(S3Config config, Clock clock) {
         this.config = config;
         this.clock = clock;
-        reading = S3Clients.create(config, READ_SILENCE, LONGEST);
-        writing = S3Clients.create(config, WRITE_SILENCE, LONGEST);
+        clients = new S3Clients(config);
     }
 
     @Override
@@ -78,7 +72,7 @@ public final class S3Bucket implements Bucket {
         var body =
                 RequestBody.fromContentProvider(
                         () -> stream(pieces), length, "application/octet-stream");
-        var _ = call(() -> writing.putObject(request, body));
+        var _ = call(() -> clients.writing().putObject(request, body));
     }
 
     private static InputStream stream(List<Octets> pieces) {
@@ -108,8 +102,10 @@ public final class S3Bucket implements Bucket {
         return call(() -> {
             try {
                 return Optional.of(
-                        reading.getObject(
-                                request, (response, in) -> download(response, in, offset, length)));
+                        clients.reading()
+                                .getObject(
+                                        request,
+                                        (response, in) -> download(response, in, offset, length)));
             } catch (S3Exception e) {
                 if (e.statusCode() == NOT_SATISFIABLE) {
                     return Optional.of(
@@ -164,7 +160,8 @@ public final class S3Bucket implements Bucket {
     public void list(String prefix, Consumer<Listed> visitor) {
         var request = ListObjectsV2Request.builder().bucket(config.bucket()).prefix(prefix);
         while (true) {
-            ListObjectsV2Response page = call(() -> writing.listObjectsV2(request.build()));
+            ListObjectsV2Response page =
+                    call(() -> clients.writing().listObjectsV2(request.build()));
             page.contents()
                     .forEach(it ->
                             visitor.accept(
@@ -183,7 +180,9 @@ public final class S3Bucket implements Bucket {
                 call(() -> {
                     try {
                         return Optional.of(
-                                writing.deleteObject(it -> it.bucket(config.bucket()).key(object)));
+                                clients.writing()
+                                        .deleteObject(
+                                                it -> it.bucket(config.bucket()).key(object)));
                     } catch (S3Exception e) {
                         if (code(e).equals("NoSuchKey")) {
                             return Optional.empty();
@@ -191,6 +190,44 @@ public final class S3Bucket implements Bucket {
                         throw e;
                     }
                 });
+    }
+
+    @Override
+    public BucketPolicy policy() {
+        S3Client client = clients.writing();
+        Optional<List<LifecycleRule>> rules =
+                ask(
+                        () ->
+                                client.getBucketLifecycleConfiguration(
+                                                it -> it.bucket(config.bucket()))
+                                        .rules(),
+                        List.of());
+        Optional<Boolean> versions =
+                ask(
+                        () ->
+                                client.getBucketVersioning(it -> it.bucket(config.bucket()))
+                                                .status()
+                                        == BucketVersioningStatus.ENABLED,
+                        false);
+        return LifecycleRules.policy(rules, versions);
+    }
+
+    /** Empty if the server refuses to say. One that lacks the feature has the usual answer. */
+    private <T> Optional<T> ask(Supplier<T> request, T usual) {
+        return call(() -> {
+            try {
+                return Optional.of(request.get());
+            } catch (S3Exception e) {
+                if (e.statusCode() == NOT_IMPLEMENTED
+                        || code(e).equals("NoSuchLifecycleConfiguration")) {
+                    return Optional.of(usual);
+                }
+                if (e.statusCode() / 100 == 4 && !e.isThrottlingException()) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
+        });
     }
 
     private <T> T call(Supplier<T> request) {
@@ -203,6 +240,10 @@ public final class S3Bucket implements Bucket {
                             : Objects.requireNonNullElse(e.awsErrorDetails().errorMessage(), "");
             throw failure(
                     fault(e.statusCode(), code(e)), e.statusCode() + " " + code(e) + " " + text);
+        } catch (StsException e) {
+            throw failure(
+                    e.statusCode() / 100 == 4 ? BucketFault.CREDENTIALS : BucketFault.AWAY,
+                    "STS: " + e.getMessage());
         } catch (RuntimeException e) { // the SDK throws several kinds for what is no S3 server
             throw failure(
                     BucketFault.AWAY, String.valueOf(Objects.requireNonNullElse(e.getCause(), e)));
@@ -223,7 +264,9 @@ public final class S3Bucket implements Bucket {
 
     private static BucketFault fault(int status, String code) {
         return switch (code) {
-            case "InvalidAccessKeyId", "SignatureDoesNotMatch" -> BucketFault.CREDENTIALS;
+            case "InvalidAccessKeyId", "SignatureDoesNotMatch", "ExpiredToken", "InvalidToken" ->
+                    BucketFault.CREDENTIALS;
+            case "InvalidObjectState" -> BucketFault.ARCHIVED;
             case "RequestTimeTooSkewed" -> BucketFault.CLOCK;
             case "QuotaExceeded", "XMinioAdminBucketQuotaExceeded" -> BucketFault.FULL;
             case "AuthorizationHeaderMalformed", "InvalidBucketName" -> BucketFault.UNKNOWN;
@@ -231,6 +274,7 @@ public final class S3Bucket implements Bucket {
                     switch (status) {
                         case 301, 307, 404 -> BucketFault.UNKNOWN;
                         case 401, 403, 405 -> BucketFault.DENIED;
+                        case 429 -> BucketFault.BUSY;
                         case 507 -> BucketFault.FULL;
                         default -> BucketFault.AWAY;
                     };
@@ -239,7 +283,6 @@ public final class S3Bucket implements Bucket {
 
     @Override
     public void close() {
-        reading.close();
-        writing.close();
+        clients.close();
     }
 }

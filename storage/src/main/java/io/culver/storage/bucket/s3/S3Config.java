@@ -3,15 +3,12 @@ package io.culver.storage.bucket.s3;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * How to reach a bucket. Nothing else is consulted: no profile, variable or metadata service.
+ * How to reach a bucket.
  *
  * @param isPathStyle whether the bucket's name is in the path instead of the host name
- * @param accessKey asked for each request, so that it can be replaced
- * @param secretKey likewise
  * @param authorities the certificates that are trusted; absent: those of the JDK
  */
 public record S3Config(
@@ -19,16 +16,10 @@ public record S3Config(
         String region,
         String bucket,
         boolean isPathStyle,
-        Supplier<String> accessKey,
-        Supplier<String> secretKey,
+        S3Credentials credentials,
         Optional<X509TrustManager> authorities) {
     public S3Config {
-        if (!List.of("http", "https").contains(String.valueOf(endpoint.getScheme()))
-                || endpoint.getHost() == null
-                || endpoint.getUserInfo() != null) {
-            throw new IllegalArgumentException(
-                    "endpoint must be a URL without a user, such as https://s3.example.org");
-        }
+        requireUrl("endpoint", endpoint);
         if (!bucket.matches("[A-Za-z0-9][A-Za-z0-9._-]{1,254}")) {
             throw new IllegalArgumentException(
                     "bucket must be a bucket's name, not '" + bucket + "'");
@@ -36,6 +27,15 @@ public record S3Config(
         if (!region.matches("[A-Za-z0-9_-]{1,63}")) {
             throw new IllegalArgumentException(
                     "region must be a name such as us-east-1, not '" + region + "'");
+        }
+    }
+
+    static void requireUrl(String key, URI url) {
+        if (!List.of("http", "https").contains(String.valueOf(url.getScheme()))
+                || url.getHost() == null
+                || url.getUserInfo() != null) {
+            throw new IllegalArgumentException(
+                    key + " must be a URL without a user, such as https://s3.example.org");
         }
     }
 }
