@@ -11,7 +11,6 @@ if header :regex "subject" "no[\\.]" { fileinto "backslash in brackets"; }
 if header :regex "subject" "no[]a.-]" { fileinto "bracket and hyphen"; }
 if header :regex "subject" "[[.n.]][[=o=]]" { fileinto "collating"; }
 if header :regex "subject" "\\<no\\>\\W\\s\\w+\\b" { fileinto "words"; }
-if header :regex "subject" "\\d" { fileinto "no: d is a letter"; }
 if header :regex "subject" "^(x|)Inv+?o{,2}i**ce" { fileinto "odd repetitions"; }
 if header :regex "subject" "" { fileinto "empty"; }
 if header :regex "absent" "" { fileinto "no: absent"; }

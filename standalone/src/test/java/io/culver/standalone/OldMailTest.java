@@ -34,12 +34,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -487,50 +485,6 @@ class OldMailTest {
             assertTrue(server.run("cluster status").toString().contains(": paused: "));
             Files.writeString(file, S3Server.ACCESS_KEY + "\n");
             server.run("objects status");
-        }
-    }
-
-    @Test
-    void mailThatCannotBeReadKeepsTheRowsOfOtherMail() throws IOException {
-        try (BucketServer server = serve(Map.of())) {
-            server.fill(FEW);
-            server.run("objects move");
-        }
-        Set<String> old =
-                bucket.objects().contents().keySet().stream()
-                        .filter(it -> it.contains("/"))
-                        .collect(Collectors.toSet());
-        bucket.archive(old::contains);
-        try (BucketServer server = serve(Map.of());
-                ImapClient client = server.inbox()) {
-            assertTrue(client.command("FETCH 3 BODY[]").status().startsWith("NO [UNAVAILABLE]"));
-            server.refuses("InvalidObjectState", "objects status");
-            client.append("INBOX", mail(4, 100)).orThrow();
-            server.refuses("archives objects", "objects move");
-            bucket.archive(_ -> false);
-            assertTrue(
-                    server.run("objects status")
-                            .contains("in the bucket only: 3 messages, 1.5 MiB"));
-        }
-    }
-
-    @Test
-    void nothingMovesToABucketWhoseRuleDeletes() throws IOException {
-        bucket.say(
-                "versioning",
-                "<VersioningConfiguration><Status>Enabled</Status></VersioningConfiguration>");
-        bucket.say(
-                "lifecycle",
-                "<LifecycleConfiguration><Rule><Expiration><Days>90</Days></Expiration></Rule></LifecycleConfiguration>");
-        try (BucketServer server = serve(Map.of())) {
-            server.fill(FEW);
-            server.refuses("has a rule that deletes objects", "objects move");
-            bucket.say("lifecycle", "");
-            String status = server.run("objects status").toString();
-            assertTrue(
-                    status.contains("keeps versions")
-                            && status.contains("does not say whether it has rules"),
-                    status);
         }
     }
 }

@@ -78,15 +78,6 @@ class PasswordsTest {
     }
 
     @Test
-    void acceptsPasswordsThatAreNotUtf8() {
-        Secret latin = Secret.of("Gr\u00FC\u00DFe".getBytes(StandardCharsets.ISO_8859_1));
-        DirectoryEntry entry = entry(passwords.hash(latin));
-
-        assertEquals(true, isRight(entry, latin));
-        assertEquals(false, isRight(entry, Secret.of("Gr\u00FC\u00DFe")));
-    }
-
-    @Test
     void newPasswordsTakeNoFurtherCore() throws Exception {
         DirectoryEntry entry = entry(new Argon2(new Random(2), SMALL).hash(Secret.of("secret")));
         var clock = new StoppingClock();

@@ -6,11 +6,14 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
@@ -28,7 +31,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,6 +60,12 @@ public final class AccountWriter implements Arrival {
 
     /** Email ids below this one are reserved. */
     private long reserved;
+
+    /**
+     * The email ids of later lives, which are too far ahead to be reserved. If the process dies,
+     * their contents stay until the next attempt.
+     */
+    private final Roaring64NavigableMap unreserved = new Roaring64NavigableMap();
 
     /** Null before the first entry has arrived. */
     private @Nullable ArrivingLog log;
@@ -159,6 +170,11 @@ public final class AccountWriter implements Arrival {
             owners.close(id);
         }
         owners.remove(id, () -> {});
+        var contents = new DeleteContents(store.messages(), store.blobs());
+        unreserved.stream()
+                .mapToObj(EmailId::new)
+                .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                .forEach(some -> contents.deleteAll(id, some));
         accounts.credentials().deleteAll(id);
         accounts.logins().delete(id);
         store.uidls().deleteAll(id);
@@ -194,6 +210,10 @@ public final class AccountWriter implements Arrival {
     }
 
     private void reserve(EmailId email) {
+        if (email.value() - reserved >= LifeLimits.NUMBERS / 2) {
+            unreserved.addLong(email.value());
+            return;
+        }
         while (log == null && email.value() >= reserved) {
             var block = new Request.ReserveEmailIds(MailboxLimits.RESERVED_EMAIL_IDS);
             if (owners.owner(account()).execute(new OpId(newId()), block)

@@ -30,6 +30,7 @@ import io.culver.model.Octets;
 import io.culver.model.PartialMeta;
 import io.culver.model.Progress;
 import io.culver.model.Span;
+import io.culver.model.UidValidity;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,7 +90,9 @@ public final class SortKeys {
         return heap;
     }
 
-    private record Key(AccountId account, MailboxId mailbox, NeededKeys parts) {}
+    /** In another life of the account, the same UIDs can be other messages. */
+    private record Key(
+            AccountId account, MailboxId mailbox, UidValidity validity, NeededKeys parts) {}
 
     /** The keys of one mailbox. Concurrent sorts wait while they are extracted. */
     private static final class CachedKeys {
@@ -114,10 +117,10 @@ public final class SortKeys {
             NeededKeys needed,
             LongConsumer reserve,
             Progress progress) {
-        Key whole = new Key(account, mailbox.id(), NeededKeys.ALL);
+        Key whole = new Key(account, mailbox.id(), mailbox.uidValidity(), NeededKeys.ALL);
         Key key =
                 mailboxes.getIfPresent(whole) == null
-                        ? new Key(account, mailbox.id(), needed)
+                        ? new Key(account, mailbox.id(), mailbox.uidValidity(), needed)
                         : whole;
         CachedKeys cached = mailboxes.get(key, _ -> new CachedKeys());
         MailboxKeys now;

@@ -29,7 +29,7 @@ public final class TextAnswers {
 
     public TextAnswers(AccountOwners owners, TextSearch index, TextScan scan) {
         this.owners = owners;
-        this.index = index;
+        this.index = new SameLifeSearch(index, owners);
         this.scan = scan;
         this.casemap = new CasemapMatches(scan);
     }

@@ -15,8 +15,8 @@ import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.StoredFile;
 import io.culver.operations.api.Surroundings;
-import io.culver.operations.sieve.ShowSieveLimits;
 import io.culver.operations.task.Relay;
+import io.culver.sieve.SieveLanguage;
 import io.culver.transfer.migration.FollowSource;
 import io.culver.transfer.migration.Migrations;
 import io.culver.transfer.migration.RemoteLogin;
@@ -204,7 +204,7 @@ public record ImportMail(
                         OwnService.of(on),
                         SourceFiles.in(on.get(Surroundings.class).data()).records(),
                         new StoredSources(on),
-                        ShowSieveLimits.language(on));
+                        on.find(SieveLanguage.class).orElseGet(SieveLanguage::new));
         var one =
                 new Migrations.Account(
                         new RemoteLogin(user.orElseThrow(), master, password.orElseThrow()),

@@ -11,9 +11,9 @@ import io.culver.operations.api.Output;
 import io.culver.operations.api.Right;
 import io.culver.operations.api.Services;
 import io.culver.operations.api.WrongUsage;
-import io.culver.operations.sieve.ShowSieveLimits;
 import io.culver.operations.task.Continuation;
 import io.culver.operations.task.Relay;
+import io.culver.sieve.SieveLanguage;
 import io.culver.transfer.InvalidInputException;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.migration.FollowedMigrations;
@@ -112,7 +112,8 @@ public record OpenAccounts(
                             new FollowedMigrations(
                                             service,
                                             sources,
-                                            ShowSieveLimits.language(on),
+                                            on.find(SieveLanguage.class)
+                                                    .orElseGet(SieveLanguage::new),
                                             openings)
                                     .open(
                                             left,

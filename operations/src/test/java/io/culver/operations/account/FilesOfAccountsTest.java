@@ -76,7 +76,7 @@ class FilesOfAccountsTest {
         for (int line = 2; line <= count + 1; line++) {
             String hash = line == count / 2 ? "{OTP}x" : HASH;
             String name = line == 17 ? "a b" : "user" + line;
-            text.append(name + "@a.example," + hash + (line == count + 1 ? ",1GB\n" : ",1G\n"));
+            text.append(name + "@a.example," + hash + (line == count + 1 ? ",1 Gig\n" : ",1G\n"));
         }
         return upload(client, text);
     }

@@ -48,8 +48,8 @@ public final class OpenIndexes implements AutoCloseable {
 
     /**
      * Accounts whose index on this disk was compared with their log since the start. Any other
-     * index may be of a log that a restored backup has replaced. Backups are restored only while no
-     * node runs.
+     * index may be of a log that a restored backup has replaced. Mailbox nodes notice the index of
+     * an account that goes back later.
      */
     private final Set<AccountId> trusted = ConcurrentHashMap.newKeySet();
 

@@ -33,7 +33,14 @@ class QuotaAmountsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"MESSAGE,5K", "STORAGE,5X", "STORAGE,-1", "STORAGE,1.5G", "MAILBOX,''"})
+    @CsvSource({
+        "MESSAGE,5K",
+        "STORAGE,5X",
+        "STORAGE,-1",
+        "STORAGE,1.5",
+        "MESSAGE,1.5",
+        "MAILBOX,''"
+    })
     void refusesInvalidLimits(QuotaResource resource, String text) {
         assertThrows(ConfigurationException.class, () -> QuotaAmounts.standard(resource, text));
     }

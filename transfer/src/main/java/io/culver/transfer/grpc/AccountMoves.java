@@ -33,7 +33,13 @@ public final class AccountMoves {
     /** A part of an account can have 16 MiB, and its frame some more. */
     private static final int MESSAGE_OCTETS_MAX = 32 << 20;
 
+    /** Email ids from here on are of a later life. */
+    private static final long LATER_LIFE = 1L << 40;
+
     private final ServiceConnection client;
+
+    /** Whether the service has turned out to be of a version before 0.4. */
+    private volatile boolean isEarlier;
 
     /**
      * What the operator allows an account that arrives.
@@ -123,7 +129,8 @@ public final class AccountMoves {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
             }
-            return beginning.build(); // a service of an earlier version
+            isEarlier = true;
+            return beginning.build();
         }
         var hasEnd = new AtomicBoolean();
         CheckAccountResponse found =
@@ -153,7 +160,14 @@ public final class AccountMoves {
     }
 
     /** Gives the service's or the file's beginning the agreed terms. */
-    private static AccountParts with(AccountBeginning agreed, AccountParts parts) {
+    private AccountParts with(AccountBeginning agreed, AccountParts parts) {
+        if (isEarlier
+                && parts.getContentsList().stream().anyMatch(it -> it.getEmailId() >= LATER_LIFE)) {
+            // It would reserve all ids up to this one, for years.
+            throw new MailException(
+                    MailError.CANNOT,
+                    "an account that was restored or resynchronized needs a service of 0.4 or later");
+        }
         return parts.hasBeginning()
                 ? parts.toBuilder()
                         .setBeginning(
@@ -196,7 +210,7 @@ public final class AccountMoves {
             var rest = ReadAccountRequest.newBuilder();
             Consumer<AccountParts> both =
                     new MessageCount(progress)
-                            .andThen(parts -> arrival.write(with(agreed, parts)))
+                            .andThen(parts -> arrival.write(there.with(agreed, parts)))
                             .andThen(parts ->
                                     parts.getObjectsList()
                                             .forEach(it -> rest.addKnownObjects(it.getObjectId())));

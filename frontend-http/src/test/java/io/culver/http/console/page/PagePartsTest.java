@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.culver.http.console.text.Language;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Request;
+import io.culver.model.QuotaResource;
+import io.culver.model.QuotaSetting;
 import io.culver.operations.account.QuotaAmount;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -72,7 +74,9 @@ class PagePartsTest {
         assertEquals(
                 List.of("0", "1000", "1536M", "2048T"),
                 Stream.of(0L, 1000L, 3L << 29, 1L << 51).map(Amounts::size).toList());
-        assertEquals("20G", new QuotaAmount("20 GiB").value());
+        assertEquals(
+                new QuotaSetting.AtMost(20L << 30),
+                new QuotaAmount("20 GiB").of(QuotaResource.STORAGE));
     }
 
     @Test
