@@ -41,6 +41,7 @@ import io.culver.mailbox.sharing.SharedListing;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.mailbox.upkeep.MovedAway;
 import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.mailbox.watch.Watches;
@@ -94,6 +95,8 @@ final class MailParts {
         damages = node.damages();
         uidls = new AccountUidls(store.uidls(), owners);
         lives = new AccountLives(owners, store.uidls(), node.peers(), node.random());
+        new MovedAway(accountStore.registry(), store.accountLog(), lives)
+                .watch(accounts.deletion());
         globalScripts =
                 new StoredGlobalScripts(store.indexManifests(), node.clock(), node.random());
         messages = messages(textSearch);

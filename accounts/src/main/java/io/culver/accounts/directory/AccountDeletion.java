@@ -33,6 +33,17 @@ public final class AccountDeletion {
     private final Clock clock;
     private final List<Consumer<AccountId>> erasers = new CopyOnWriteArrayList<>();
 
+    private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
+
+    /**
+     * Is called while an account's mail is still open, or still closed. Each call can be repeated.
+     */
+    public interface Watcher {
+        void beforeClosing(AccountId account);
+
+        void beforeOpening(AccountId account);
+    }
+
     public AccountDeletion(
             AccountStore store, MailLifecycle mail, AccessChange.Listener listener, Clock clock) {
         this.store = store;
@@ -43,6 +54,10 @@ public final class AccountDeletion {
         this.mail = mail;
         this.listener = listener;
         this.clock = clock;
+    }
+
+    public void add(Watcher watcher) {
+        watchers.add(watcher);
     }
 
     /**
@@ -86,6 +101,7 @@ public final class AccountDeletion {
         AccountId account = entry.account();
         List<AccountId> users = mail.shares(account).users();
         deletedNames.add(entry);
+        watchers.forEach(it -> it.beforeClosing(account));
         mail.close(account);
         listener.changed(account, AccessChange.DELETED);
         if (!directory.delete(login, time)) {
@@ -120,6 +136,7 @@ public final class AccountDeletion {
         if (!isBack) {
             throw AccountNames.taken();
         }
+        watchers.forEach(it -> it.beforeOpening(entry.account()));
         mail.open(entry.account());
         mail.shares(entry.account()).recordIn(store.sharing(), entry.account(), entry.login());
         directory.forgetDeletion(entry.account());

@@ -234,6 +234,7 @@ public final class AdministrationGrpcService extends AdministrationGrpc.Administ
                 ShowLivesResponse.newBuilder()
                         .setLast(numbers.seq().value())
                         .addAllLives(LifeCodec.encode(numbers.lives()))
+                        .setIsHeld(settings.isHeld(IdCodec.accountId(request.getAccountId())))
                         .build());
     }
 

@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
@@ -139,5 +140,10 @@ public final class MailSettings {
 
     private OpId newOp() {
         return new OpId(new UUID(random.nextLong(), random.nextLong()));
+    }
+
+    /** Whether a move has held the account. */
+    public boolean isHeld(AccountId account) {
+        return owners.status(account) == Head.Status.MOVING;
     }
 }

@@ -302,17 +302,22 @@ final class SimulatedOperator {
         Site target = sites.get(1 - sites.indexOf(site));
         boolean replaces = desk.random.nextBoolean();
         return desk.run(
-                site,
-                "account move %s --to=%s%s"
-                        .formatted(account.name(), target.data(), replaces ? " --replace" : ""),
-                _ -> {
-                    if (target.all(false).stream().noneMatch(it -> it.id().equals(account.id()))) {
-                        arrive(
-                                target,
-                                Objects.requireNonNull(site.accounts.get(account.id())),
-                                replaces);
-                    }
-                });
+                        site,
+                        "account move %s --to=%s%s"
+                                .formatted(
+                                        account.name(),
+                                        target.data(),
+                                        replaces ? " --replace" : ""),
+                        _ -> {
+                            if (target.all(false).stream()
+                                    .noneMatch(it -> it.id().equals(account.id()))) {
+                                arrive(
+                                        target,
+                                        Objects.requireNonNull(site.accounts.get(account.id())),
+                                        replaces);
+                            }
+                        })
+                && (desk.random.nextBoolean() || delete(site, account));
     }
 
     private boolean backUp(Site site) throws IOException {

@@ -192,11 +192,15 @@ public final class AccountMoves {
         if (isAt(target, login)) {
             return List.of();
         }
+        AccountId account = client.findAccount(login);
+        // An earlier move may have brought it to a place that has lost it since.
+        boolean isHeld = LogEnd.read(client, account).filter(LogEnd::isHeld).isPresent();
         var there = new AccountMoves(target);
         AccountBeginning agreed =
                 there.agree(
                         AccountBeginning.newBuilder()
-                                .setAccountId(IdCodec.encode(client.findAccount(login))),
+                                .setAccountId(IdCodec.encode(account))
+                                .setMayBeOutdated(isHeld),
                         terms,
                         out -> {
                             var _ =

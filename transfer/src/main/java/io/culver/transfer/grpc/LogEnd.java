@@ -14,7 +14,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.Optional;
 
 /** How far an account's log reaches, for callers that remember what they have stored in it. */
-public record LogEnd(ModSeq last, Lives lives) {
+public record LogEnd(ModSeq last, Lives lives, boolean isHeld) {
     /** Absent if the service is of a version before 0.4. */
     public static Optional<LogEnd> read(ServiceConnection client, AccountId account) {
         var request = ShowLivesRequest.newBuilder().setAccountId(IdCodec.encode(account)).build();
@@ -27,7 +27,8 @@ public record LogEnd(ModSeq last, Lives lives) {
             return Optional.of(
                     new LogEnd(
                             new ModSeq(response.getLast()),
-                            LifeCodec.decode(response.getLivesList())));
+                            LifeCodec.decode(response.getLivesList()),
+                            response.getIsHeld()));
         } catch (StatusRuntimeException e) {
             if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
                 throw e;
