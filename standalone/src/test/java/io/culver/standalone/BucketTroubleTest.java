@@ -1,6 +1,7 @@
 package io.culver.standalone;
 
 import static io.culver.standalone.BucketServer.mail;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.testkit.bucket.FakeS3;
@@ -50,9 +51,9 @@ class BucketTroubleTest {
             client.append("INBOX", mail(4, 100)).orThrow();
             server.refuses("archives objects", "objects move");
             bucket.archive(_ -> false);
-            assertTrue(
-                    server.run("objects status")
-                            .contains("in the bucket only: 3 messages, 1.5 MiB"));
+            assertEquals(
+                    "done: 0 messages written, 0 read back, 1 deleted from the store",
+                    server.run("objects move").getLast());
         }
     }
 

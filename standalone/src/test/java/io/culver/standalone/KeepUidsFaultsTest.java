@@ -3,11 +3,17 @@ package io.culver.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -137,5 +143,71 @@ class KeepUidsFaultsTest extends KeepUidsFixture {
             assertHas("has mail of its own", follow(1));
             assertEquals(before, view(here));
         }
+    }
+
+    @Test
+    void anEmptyMessageIsOnlyNamed() {
+        append(there, "Drafts", "void");
+        int size = message("void").length;
+        var isInside = new AtomicBoolean();
+        proxy.rewrite(it -> {
+            if (it.contains("{" + size + "}")) {
+                isInside.set(true);
+                return it.replace("{" + size + "}", "{0}");
+            }
+            if (isInside.get()) {
+                isInside.set(!it.startsWith("The text of void"));
+                return "";
+            }
+            return it.replace("RFC822.SIZE " + size, "RFC822.SIZE 0");
+        });
+        assertHas("Drafts, UID 1: is empty", follow(0));
+        assertHas("opened", open(0));
+    }
+
+    @Test
+    void theFullestFolderKeepsASpecialUse() {
+        proxy.rewrite(it ->
+                it.matches("(?s)\\* LIST .* \"?Work\"?\r\n")
+                        ? it.replace("* LIST (", "* LIST (\\Trash ")
+                        : it);
+        assertHas("Trash: another folder has the special use", follow(0));
+    }
+
+    @Test
+    void aFolderWithoutModSeqsIsListedInEachRun() {
+        var refuses = new AtomicBoolean();
+        proxy.rewrite(it -> {
+            if (it.contains(" MODSEQ (")) {
+                refuses.set(true);
+                return "";
+            }
+            return !it.startsWith("*") && refuses.getAndSet(false)
+                    ? it.replaceFirst(" OK .*", " BAD no modseqs")
+                    : it.replaceAll("HIGHESTMODSEQ \\d+", "HIGHESTMODSEQ 1");
+        });
+        follow(0);
+        there.command("STORE 1 +FLAGS ($Late)").orThrow();
+        assertHas("1 have changed", open(1));
+        follow(0);
+        assertHas("opened", open(0));
+    }
+
+    @Test
+    void aScriptThatRedirectsTooOftenIsNamed(@TempDir Path home) throws IOException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(THERE)).resolve(".dovecot.sieve"),
+                IntStream.range(0, 5)
+                        .mapToObj(it -> "redirect \"r" + it + "@example.com\";")
+                        .collect(Collectors.joining()));
+        assertHas("redirects a message to 5 addresses", follow(1, "--sieve-from=" + home + "/%n"));
+    }
+
+    @Test
+    void anAccountThatWasRenamedIsOpenedWithAll() {
+        follow(0);
+        culver(0, "account", "rename", HERE, "elsewhere");
+        assertHas("elsewhere opened", culver(0, "account", "open", "--all"));
+        culver(0, "account", "rename", "elsewhere", HERE);
     }
 }

@@ -26,6 +26,7 @@ final class MergedLog extends ForwardingLog implements LoadedRows {
     private final NavigableMap<Long, LogEntry> entries = new TreeMap<>();
     private final NavigableMap<Long, Instant> written = new TreeMap<>();
     private Head head = Head.EMPTY;
+    private Optional<Head> beforeLife = Optional.empty();
 
     /** How many more writes of a restore succeed. */
     int writesLeft = Integer.MAX_VALUE;
@@ -91,6 +92,23 @@ final class MergedLog extends ForwardingLog implements LoadedRows {
     public void putHead(AccountId account, Head next) {
         write();
         head = next;
+    }
+
+    @Override
+    public boolean restart(AccountId account, Head expected, Commit commit, Head next) {
+        write();
+        beforeLife = Optional.of(head);
+        entries.clear();
+        entries.put(
+                next.seq().value(),
+                new LogEntry(next.seq(), commit.id(), commit.entries().getFirst()));
+        head = next;
+        return true;
+    }
+
+    /** The head from which a new life has begun, if one has. */
+    Head cut() {
+        return beforeLife.orElse(head);
     }
 
     @Override

@@ -164,10 +164,10 @@ class SnapshotsTest {
             log.writesLeft = Integer.MAX_VALUE;
             repair(rig, log, begun);
         }
-        cut += found.equals(log.head()) ? 0 : 1;
-        earlierCheckpoints += found.checkpoint().equals(log.head().checkpoint()) ? 0 : 1;
-        lowerFloors += found.floor().isAfter(log.head().floor()) ? 1 : 0;
-        assertFalse(acknowledged.isAfter(log.head().seq()));
+        cut += found.equals(log.cut()) ? 0 : 1;
+        earlierCheckpoints += found.checkpoint().equals(log.cut().checkpoint()) ? 0 : 1;
+        lowerFloors += found.floor().isAfter(log.cut().floor()) ? 1 : 0;
+        assertFalse(acknowledged.isAfter(log.cut().seq()));
         damage.addAll(rig.withLog(_ -> log).node().verify(ACCOUNT).differences());
     }
 

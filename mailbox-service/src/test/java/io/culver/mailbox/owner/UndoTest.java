@@ -131,6 +131,18 @@ class UndoTest {
         assertEquals(2, undoLeaves("A: 1 4; B: 2"));
     }
 
+    /** As by {@code account expiry --now}, whose entry names who has run it. */
+    @Test
+    void bringsBackWhatSomebodyHasLetExpire() {
+        past.fill("A", 2);
+        phone.move("A", "Trash", 1);
+        laptop.execute(
+                new Request.ExpireMessages(
+                        past.mailbox("Trash").id(), SpecialUse.TRASH, past.clock.instant()));
+
+        undoLeaves("A: 2 1");
+    }
+
     @Test
     void neverRemovesTheOnlyCopy() {
         past.fill("A", 4);

@@ -79,9 +79,11 @@ public final class DateExtension implements Grammar.Extension {
     }
 
     private static ZoneId offset(Arguments in, String zone) {
-        if (ZONE.matcher(zone).matches()) {
+        String offset =
+                zone.replaceFirst("^(-\\d\\d)-", "$1"); // SOGo repeats the sign before the minutes
+        if (ZONE.matcher(offset).matches()) {
             try {
-                return ZoneOffset.of(zone);
+                return ZoneOffset.of(offset);
             } catch (DateTimeException e) {
                 // reported below
             }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.limits.QuestionLimits;
+import io.culver.model.LoginName;
 import io.culver.standalone.Culver;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.net.LmtpClient;
@@ -56,12 +57,25 @@ class MtaLookupsTest {
                                         Map.entry("culver.lmtp.reject-over-quota", true),
                                         Map.entry("culver.lookup.enabled", true),
                                         Map.entry("culver.lookup.port", 0))));
-        for (String user : List.of("ada", "paweł@example.org", "ada,eve@example.org")) {
+        for (String user : List.of("ada", "paweł@example.org")) {
             assertEquals(
                     0, Culver.run("account", "add", user, "--password=secret", "--data=" + data));
         }
+        // An operator can no longer give this name; LDAP can.
+        var _ =
+                server.operations()
+                        .orElseThrow()
+                        .accounts()
+                        .findOrAdd(new LoginName("ada,eve@example.org"));
         assertEquals(
-                0, Culver.run("account", "alias", "ada", "lovelace@example.net", "--data=" + data));
+                0,
+                Culver.run(
+                        "account",
+                        "alias",
+                        "ada",
+                        "lovelace@example.net",
+                        "@all.example",
+                        "--data=" + data));
     }
 
     @AfterAll
@@ -198,5 +212,11 @@ class MtaLookupsTest {
 
     private static double connections() {
         return server.meters().get("lmtp_question_connections").gauge().value();
+    }
+
+    @Test
+    void aCatchAllGetsMailButSendsAsNobody() throws IOException {
+        assertEquals("OK any@all.example", postfix.find("recipients", "any@all.example"));
+        assertEquals(NOT_FOUND, postfix.find("senders", "any@all.example"));
     }
 }

@@ -230,6 +230,13 @@ class SmtpRelayTest {
                         "References: <1@example.net> <2@example.net>",
                         "Bis Montag, tsch=C3=BC=C3=9F");
         assertTrue(sent.text().lines().toList().containsAll(expected), sent.text());
+        assertEquals(
+                List.of("@example.org>"),
+                sent.text()
+                        .lines()
+                        .filter(it -> it.startsWith("Message-ID:"))
+                        .map(it -> it.substring(it.indexOf('@')))
+                        .toList());
     }
 
     /** RFC 5230 §4.6 */

@@ -137,4 +137,15 @@ class MaildirTest {
     private Collected read(FileSet files) throws IOException {
         return Collected.from(files.in(folder));
     }
+
+    @Test
+    void readsTheNamesOfEvolution() throws IOException {
+        Collected found =
+                read(
+                        new FileSet()
+                                .with("..maildir++", "maildir++ 1\n")
+                                .with("cur/", "")
+                                .with(".Offers_2E2024.My_5F2E/cur/" + NAME + ":2,S", mail("x")));
+        assertEquals(List.of("Offers.2024/My_2E: x"), found.places());
+    }
 }

@@ -28,6 +28,7 @@ import io.culver.model.EmailId;
 import io.culver.model.Flags;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
 import io.culver.storage.UnusableStoreException;
@@ -141,6 +142,11 @@ class RestoredStoreIT {
         return store.accountLog().head(account).orElseThrow();
     }
 
+    /** The last entry before the life that the restore has begun. */
+    private ModSeq keptUpTo() {
+        return node().owner(account).current().lives().later().getLast().follows();
+    }
+
     private void repair(Instant begun, DeletionsMeanwhile deletions) {
         new RestoredStore(
                         store,
@@ -188,7 +194,7 @@ class RestoredStoreIT {
 
         repair(Instant.now(), NO_DELETIONS);
         assertEquals("cut", outcomes.get(entry.login()));
-        assertTrue(head().endsAtSameEntryAs(before));
+        assertEquals(before.seq(), keptUpTo());
         assertEquals(List.of(), node().verify(account).differences());
         assertEquals(3, contents.size());
         assertEquals(
@@ -211,7 +217,7 @@ class RestoredStoreIT {
                 outcomes.get(entry.login()));
         assertEquals(newest, head());
         repair(Instant.now().minus(Duration.ofHours(1)), NO_DELETIONS);
-        assertEquals(newest.seq(), head().seq().next());
+        assertEquals(newest.seq(), keptUpTo().next());
         assertEquals(List.of(), node().verify(account).differences());
     }
 

@@ -1,0 +1,140 @@
+package io.culver.standalone.whole;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.standalone.Culver;
+import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.Eventually;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node of 0.3 would misread is refused while it runs. Each node has a store of its own. */
+@Proof(group = ProofGroup.VERSIONS, minutes = 6)
+@Timeout(900)
+class OldestVersionIT {
+    @TempDir private Path folder;
+    private final int earlier = CulverProcess.freePort();
+    private final int later = CulverProcess.freePort();
+
+    private String config(String name, int port) throws IOException {
+        return "--config="
+                + Files.writeString(
+                        folder.resolve(name + ".yml"),
+                        """
+                        culver:
+                          store: memory
+                          warm-up: false
+                          data: "%s"
+                          mailbox: {port: %d, target: "127.0.0.1:%d,127.0.0.1:%d", join-time: 0s, handover-time: 0s}
+                          search: {target: "127.0.0.1:%d"}
+                        """
+                                .formatted(
+                                        folder.resolve(name),
+                                        port,
+                                        earlier,
+                                        later,
+                                        CulverProcess.freePort()));
+    }
+
+    private String culver(String node, String command) {
+        var output = new StringWriter();
+        var writer = new PrintWriter(output, true);
+        String[] words = (command + " --data=" + folder.resolve(node)).split(" ", -1);
+        var _ =
+                Culver.commandLine(words)
+                        .setOut(writer)
+                        .setErr(writer)
+                        .setExecutionExceptionHandler((failure, _, _) -> {
+                            writer.println(failure.getMessage());
+                            return 1;
+                        })
+                        .execute(words);
+        return output.toString();
+    }
+
+    private static void assertHas(String expected, String output) {
+        assertTrue(output.contains(expected), output);
+    }
+
+    @Test
+    void theRefusalsNameTheEarlierNode() throws Exception {
+        String pack = "account unpack src/test/past/c3b18df4/ada.culver";
+        List<String> commands =
+                List.of(
+                        pack,
+                        "account alias bob@example.org @example.org",
+                        "administrator add monitor --read-only",
+                        "account password bob@example.org --hash=$bcrypt-sha256$2b,4$dcJlJDwwxKb0vEz2CkcSce$nXXxEw/UtTsnl2YVJQnjyArThXzX53i");
+        try (CulverProcess _ =
+                CulverProcess.start("serve", "--role=mailbox", config("later", later))) {
+            assertHas("added", culver("later", "account add bob@example.org --none"));
+            try (CulverProcess _ =
+                    CulverProcess.startIn(
+                            EarlierVersion.THIRD.checkout(),
+                            "serve",
+                            "--role=mailbox",
+                            config("earlier", earlier))) {
+                Eventually.eventually(() ->
+                        culver("later", "cluster status")
+                                .contains(
+                                        "version of mailbox node 127.0.0.1:%d: before 0.4"
+                                                .formatted(earlier)));
+                commands.forEach(it ->
+                        assertHas(
+                                "must wait until mailbox node 127.0.0.1:%d is upgraded"
+                                        .formatted(earlier),
+                                culver("later", it)));
+            }
+            Eventually.eventually(() -> culver("later", pack).contains("restored"));
+            assertHas("added", culver("later", commands.get(1)));
+        }
+    }
+
+    @Test
+    void anAccountMovesFromTheEarlierVersionAndBackUnlessItWasRestored() throws Exception {
+        try (CulverProcess _ =
+                        CulverProcess.start(
+                                "serve",
+                                "--port=0",
+                                "--insecure-plaintext-login",
+                                config("later", later));
+                CulverProcess _ =
+                        CulverProcess.startIn(
+                                EarlierVersion.THIRD.checkout(),
+                                "serve",
+                                "--port=0",
+                                "--insecure-plaintext-login",
+                                config("earlier", earlier))) {
+            assertHas(
+                    "restored",
+                    culver("earlier", "account unpack src/test/past/c3b18df4/ada.culver"));
+            assertHas(
+                    "moved",
+                    culver(
+                            "earlier",
+                            "account move ada@example.org --to=" + folder.resolve("later")));
+            assertHas("sound", culver("later", "account verify ada@example.org --content"));
+            assertHas("deleted", culver("earlier", "account delete ada@example.org --now"));
+            assertHas("anew", culver("later", "account resync ada@example.org"));
+            Path mail =
+                    Files.writeString(
+                            folder.resolve("one.eml"),
+                            "From: eve@example.com\nSubject: later\n\nText\n");
+            assertHas("imported 1", culver("later", "import --account=ada@example.org " + mail));
+            assertHas(
+                    "needs a service of 0.4",
+                    culver(
+                            "later",
+                            "account move ada@example.org --to=" + folder.resolve("earlier")));
+        }
+    }
+}
