@@ -194,12 +194,12 @@ class AccountCommandTest {
         PrintStream before = System.err;
         System.setErr(new PrintStream(output, true, StandardCharsets.UTF_8));
         try {
-            assertEquals(2, Culver.run("account", "quota", "ada", "--storage=1GB"));
+            assertEquals(2, Culver.run("account", "quota", "ada", "--storage=1Gig"));
         } finally {
             System.setErr(before);
         }
         String text = output.toString(StandardCharsets.UTF_8);
-        assertTrue(text.startsWith("not a limit: 1GB (give a number, "), text);
+        assertTrue(text.startsWith("not a limit: 1Gig (give a number, "), text);
     }
 
     /** The help of a command lists its subcommands, which are checked likewise. */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -134,7 +135,9 @@ class ChangeSessionsTest {
         try (var _ = Commands.serve(other)) {
             Commands.run(0, "account", "pack", "ada", "--data=" + data, file);
             Commands.run(0, "account", "unpack", "--data=" + other, file);
-            assertEquals(lines, history(other, "ada"));
+            assertEquals(
+                    Stream.concat(lines.stream(), Stream.of("resync - 0 [operator]")).toList(),
+                    history(other, "ada"));
         }
     }
 

@@ -149,15 +149,20 @@ class KeepUidsTest extends KeepUidsFixture {
                     other.resolve("pack").toString(),
                     "--data=" + other.resolve("data"));
             try (ImapClient here = Commands.logIn(second, HERE)) {
-                assertEquals(before, view(here));
+                assertEquals(withoutStatus(before), withoutStatus(view(here)));
             }
         }
+    }
+
+    /** An unpack renews UIDVALIDITY. */
+    private static List<String> withoutStatus(List<String> view) {
+        return view.stream().map(it -> it.replaceFirst("\\[[^\\[]*uidvalidity]", "")).toList();
     }
 
     @Test
     void keepsQuotaScriptsAndUidls() throws IOException {
         culver(0, "account", "quota", THERE, "--storage=3M", "--messages=77");
-        culver(0, "account", "uidls", THERE, "3=UID7-1", "5=other");
+        culver(0, "account", "uidls", THERE, "3=UID7-1", "5=" + "long".repeat(20));
         Path script =
                 Files.writeString(
                         data.resolve("s.sieve"), "require \"fileinto\"; fileinto \"Work\";");

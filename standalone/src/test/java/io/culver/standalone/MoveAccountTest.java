@@ -123,7 +123,9 @@ class MoveAccountTest {
             String refusal = client.command("CREATE other").status();
             assertTrue(refusal.startsWith("NO [UNAVAILABLE]"), refusal);
             move("ada", "--cancel");
-            client.command("CREATE other").orThrow();
+            client.sendLine("a NOOP");
+            assertTrue(
+                    client.read().startsWith("* BYE"), "the other place may have given its UIDs");
         }
         Commands.refuses(
                 "at the other service, too",

@@ -147,7 +147,11 @@ class OwnAccountTest {
 
     private ShareMailbox share(LoginName owner, String with, String rights) {
         return new ShareMailbox(
-                owner, SENT, new Grantee(with), new RightLetters(rights), Optional.empty());
+                owner,
+                SENT,
+                new Grantee(with),
+                new RightLetters(rights),
+                Optional.of(Secret.of(Commands.PASSWORD)));
     }
 
     private String code(Seed seed, int seconds) {

@@ -379,7 +379,9 @@ class HttpApiTest {
     @Test
     void leavesFilesOutOfTheArgumentsOfATask() {
         Answer task = api.awaited(token, api.post(token, "account/unpack?file=a", "text"));
-        assertEquals("{}", task.json().path("arguments").toString());
+        assertEquals(
+                "{\"replace\":false,\"keepRights\":false}",
+                task.json().path("arguments").toString());
     }
 
     /** A pattern that backtracks would take hours, before the token is checked. */

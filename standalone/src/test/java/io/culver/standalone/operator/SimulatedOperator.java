@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Runs two sites by seed. The outcome of each command decides what the model expects. */
 final class SimulatedOperator {
@@ -80,7 +79,8 @@ final class SimulatedOperator {
         for (Site site : sites) {
             site.must("objects status");
             site.must("receiver add ledger --address=" + desk.ledger.address());
-            site.must("account add waiting --none");
+            site.must("account add waiting1 --none");
+            site.must("account add waiting2 --none");
             while (site.accounts.isEmpty()) {
                 add(site, name());
             }
@@ -389,15 +389,14 @@ final class SimulatedOperator {
     private boolean task(Site site, Expected account) throws IOException {
         String word = desk.newWord();
         String task;
-        try (var first = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
-                var second = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             List<String> ahead =
-                    Stream.of(first, second)
-                            .map(it ->
-                                    site.must(
-                                            importing(it.getLocalPort(), "waiting")
-                                                    + " --background"))
-                            .toList();
+                    List.of(
+                            site.must(
+                                    importing(silent.getLocalPort(), "waiting1") + " --background"),
+                            site.must(
+                                    importing(silent.getLocalPort(), "waiting2")
+                                            + " --background"));
             task =
                     site.must(
                             "import --background --account=%s %s"
@@ -411,6 +410,9 @@ final class SimulatedOperator {
                 var _ = add(site, account.name());
             }
             take(desk.any(Step.MEANWHILE).orElseThrow(), site);
+            assertFalse(
+                    site.run("task show " + task).output().contains("state: done"),
+                    "it has not waited");
             ahead.forEach(it -> site.must("task cancel " + it));
         }
         Site.Ended ended = site.run("task wait " + task);
