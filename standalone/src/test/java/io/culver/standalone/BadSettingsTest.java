@@ -50,7 +50,7 @@ class BadSettingsTest {
                     spam: {rspamd: "http://127.0.0.1", password: "ä"}    | spam.password: give one line of printable ASCII
                     spam: {command: "rspamc learn"}   | spam.command is rspamc learn: give the path of a program
                     spam: {timeout: 0s}               | spam.timeout is PT0S: give more than 0s
-                    quota: {storage: 20GB}            | quota.storage: not a limit: 20GB
+                    quota: {storage: 20Gig}           | quota.storage: not a limit: 20Gig
                     oidc: {issuer: "http://login.org", audience: a} | oidc.issuer is http://login.org: it must begin with https://
                     oidc: {issuer: "https://login.org"}             | oidc.audience is empty: name the audience of tokens for Culver
                     ldap: {servers: "ldap://ldap.org", start-tls: false} | ldap: start-tls may be false only for loopback addresses
