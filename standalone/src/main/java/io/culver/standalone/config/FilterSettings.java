@@ -18,9 +18,7 @@ public record FilterSettings(
         @Property(name = "culver.sieve.actions") int actions,
         @Property(name = "culver.sieve.million-steps") int millionSteps,
         @Property(name = "culver.sieve.body-mebibytes") int bodyMebibytes) {
-    /**
-     * @throws ConfigurationException if one is out of range
-     */
+    /** Fails with {@link ConfigurationException} if one is out of range. */
     public RunLimits limits() {
         int most = NumberRange.between(1, 1000, "culver.sieve.actions", actions);
         return new RunLimits(
