@@ -10,6 +10,7 @@ import io.culver.operations.account.AddAccounts;
 import io.culver.operations.account.ChangeAlias;
 import io.culver.operations.account.ChangeQuota;
 import io.culver.operations.account.QuotaAmount;
+import io.culver.operations.account.SetPassword;
 import io.culver.operations.account.Switch;
 import io.culver.operations.api.TextForms;
 import io.culver.operations.domain.AddDomain;
@@ -113,9 +114,12 @@ final class Office {
                                 none,
                                 amount("5000"),
                                 none));
-        for (LoginName name : List.of(ADA, BOB, GRACE, SAM, MOVING, MALLORY)) {
+        for (LoginName name : List.of(ADA, BOB, GRACE, SAM, MOVING)) {
             var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
         }
+        // An operator cannot give such a name; LDAP and earlier versions can.
+        var _ = server.operations().orElseThrow().accounts().findOrAdd(MALLORY);
+        var _ = operator.run(SetPassword.of(MALLORY, Secret.of(PASSWORD)));
         var _ = operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
         var _ =
                 operator.run(

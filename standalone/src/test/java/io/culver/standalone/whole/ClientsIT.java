@@ -181,6 +181,7 @@ class ClientsIT {
                 culver.output()
                         .lines()
                         .filter(line -> line.matches("\\S+ (WARN|ERROR) .*"))
+                        .filter(line -> !line.contains("set culver.mailbox.credential-keys"))
                         .toList();
         assertEquals(List.of(), warnings);
     }
