@@ -2,14 +2,25 @@
 
 import os
 import re
+import time
 from dataclasses import asdict, replace
 
 from judge import Observer, true, wait_until
 from judge.thunderbird import Thunderbird, start_screen
 
-from .visitor import ENTER, PASSWORD, SECURE, TAB, equal, one_time_code
+from .visitor import ENTER, PASSWORD, SECURE, TAB, code_of_step, equal, one_time_code
 
 ADA = "ada@example.org"
+
+USED_STEPS = [0]
+
+
+def unused_code():
+    """Ada's next one-time code. Each is accepted once, and at most one step of 30 seconds early."""
+    step = max(USED_STEPS[-1] + 1, int(time.time()) // 30)
+    USED_STEPS.append(step)
+    time.sleep(max(0, (step - 1) * 30 - time.time()))
+    return code_of_step(re.search(r"secret=(\w+)", os.environ["CONSOLE_SEED_URI"])[1], step)
 
 
 def bring_back_by_keyboard(trial, you):
@@ -26,7 +37,7 @@ def bring_back_by_keyboard(trial, you):
         you.reads("The name, the password or the code is wrong")
         you.go(SECURE + "/")
         you.tab_to("Login name")
-        you.type(ADA + TAB + PASSWORD + TAB + one_time_code(re.search(r"secret=(\w+)", os.environ["CONSOLE_SEED_URI"])[1]))
+        you.type(ADA + TAB + PASSWORD + TAB + unused_code())
         you.enter()
         you.routes.add("GET /")
         you.reads("212 messages were deleted from Invoices", "by Pocket Mail", "Time zone: Europe/Berlin")
@@ -87,7 +98,7 @@ def look_into_the_past(_, you):
 
 def set_things_up(trial, you):
     you.press("App passwords")
-    you.fill(name="Tablet", access="read_only")
+    you.fill(name="Tablet", access="read_only", present=PASSWORD, present_code=unused_code())
     you.press("Make the password")
     you.inspect("app-password")
     tablet = you.run("return document.querySelector('.secret').textContent")
@@ -119,7 +130,7 @@ def set_things_up(trial, you):
     you.reads("There are no rules")
 
     you.press("Sharing")
-    you.fill(mailbox="Projects", level="write", **{"with": "bob@example.org"})
+    you.fill(mailbox="Projects", level="write", present=PASSWORD, present_code=unused_code(), **{"with": "bob@example.org"})
     you.press("Share")
     you.reads("Projects with bob@example.org", "Inbox of bob@example.org")
     you.inspect("sharing")

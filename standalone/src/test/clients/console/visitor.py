@@ -31,8 +31,12 @@ def equal(expected, found, what):
 
 
 def one_time_code(seed, steps_ahead=0):
+    return code_of_step(seed, int(time.time()) // 30 + steps_ahead)
+
+
+def code_of_step(seed, step):
     """RFC 6238 §4"""
-    counter = struct.pack(">Q", int(time.time()) // 30 + steps_ahead)
+    counter = struct.pack(">Q", step)
     digest = hmac.digest(base64.b32decode(seed), counter, hashlib.sha1)
     return f"{struct.unpack_from('>I', digest, digest[-1] & 15)[0] % 2**31 % 10**6:06}"
 
