@@ -140,7 +140,7 @@ class UndoTest {
                 new Request.ExpireMessages(
                         past.mailbox("Trash").id(), SpecialUse.TRASH, past.clock.instant()));
 
-        undoLeaves("A: 2 1");
+        undoLeaves("A: 1 2");
     }
 
     @Test

@@ -23,7 +23,7 @@ class ModelledOperationsTest {
                     "concerns logins or callers, and the model has one password and no administrators: AccessMatrixTest, OwnAccountTest",
                     "account app-password add, account app-password revoke, account consent give, account consent withdraw, account disable, account enable, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, limit release, second-factor begin, second-factor confirm, second-factor remove, session end",
                     "changes where later mail goes, and the model delivers by login name to INBOX: SieveDeliveryTest, RecipientsTest",
-                    "absence set, absence show, account alias, filter add, filter list, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve get, sieve list, sieve put, sieve put-global",
+                    "absence set, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
                     "commits to the log as clients do, which the simulation of frontend-imap has, with restores to a moment",
                     "account bring-back, account restore, account undo, mailbox create, mailbox delete, mailbox rename, mailbox seen, mailbox use, message undelete",
                     "sets limits and times that the model never reaches: DomainsTest, TrashAndJunkTest",
