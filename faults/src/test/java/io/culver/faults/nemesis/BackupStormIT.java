@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.faults.history.Event;
+import io.culver.faults.history.Received;
 import io.culver.faults.history.Verb;
 import io.culver.faults.invariant.Checker;
 import io.culver.faults.invariant.Verdict;
@@ -73,7 +74,10 @@ class BackupStormIT {
             programs.loadInto(target);
             for (int i = 1; i <= backups.size(); i++) {
                 Taken backup = backups.get(i - 1);
-                List<Event> read = restore(backup, target, programs, i);
+                List<Event> read =
+                        restore(backup, target, programs, i).stream()
+                                .map(this::inFormerLife)
+                                .toList();
                 events.addAll(during(backup, read));
                 if (i == 1) {
                     tooLate.addAll(during(backups.getLast(), read));
@@ -87,6 +91,51 @@ class BackupStormIT {
         assertTrue(
                 Checker.check(tooLate, PUSH).counts().containsKey("I5"),
                 "the first backup passes for the last");
+    }
+
+    /**
+     * A restore begins a new life, whose UIDVALIDITY and highest mod-sequence the storm has never
+     * had. Checks that both are new, and puts the former UIDVALIDITY in their place, so that the
+     * messages can be compared.
+     */
+    private Event inFormerLife(Event read) {
+        if (read.verb() != Verb.SYNC || !read.isOk()) {
+            return read;
+        }
+        List<Event> before = history.stream().filter(it -> it.user().equals(read.user())).toList();
+        String former =
+                before.stream()
+                        .filter(it ->
+                                it.verb() == Verb.SYNC
+                                        && it.code("MAILBOXID").equals(read.code("MAILBOXID")))
+                        .flatMap(it -> it.code("UIDVALIDITY").stream())
+                        .findFirst()
+                        .orElseThrow();
+        String renewed = read.code("UIDVALIDITY").orElseThrow();
+        assertTrue(Long.parseLong(renewed) > Long.parseLong(former), read::toString);
+        long highest = Long.parseLong(read.code("HIGHESTMODSEQ").orElseThrow());
+        assertTrue(
+                before.stream()
+                        .flatMap(it -> it.code("HIGHESTMODSEQ").stream())
+                        .allMatch(it -> Long.parseLong(it) < highest),
+                read::toString);
+        return new Event(
+                read.begun(),
+                read.ended(),
+                read.user(),
+                read.session(),
+                read.call(),
+                read.outcome(),
+                read.received().stream()
+                        .filter(it -> !it.text().contains("[HIGHESTMODSEQ "))
+                        .map(it ->
+                                Received.of(
+                                        it.at(),
+                                        it.text()
+                                                .replace(
+                                                        "[UIDVALIDITY " + renewed,
+                                                        "[UIDVALIDITY " + former)))
+                        .toList());
     }
 
     private static List<Event> during(Taken backup, List<Event> read) {

@@ -53,7 +53,7 @@ final class Selection {
     static List<String> warnings(Optional<Secret> password) {
         return password.map(TextForms::format).filter(HashSchemes::looksLikeHash).isPresent()
                 ? List.of(
-                        "the password looks like a hash, and is now the text to type: a hash is given as hash, or by --hash")
+                        "the password looks like a hash, but was set as the text to type: give a hash as hash, or by --hash")
                 : List.of();
     }
 }

@@ -61,7 +61,7 @@ class MtaLookupsTest {
             assertEquals(
                     0, Culver.run("account", "add", user, "--password=secret", "--data=" + data));
         }
-        // An operator can no longer give this name; LDAP can.
+        // An operator cannot give this name; LDAP can.
         var _ =
                 server.operations()
                         .orElseThrow()

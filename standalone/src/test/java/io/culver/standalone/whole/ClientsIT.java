@@ -1,6 +1,7 @@
 package io.culver.standalone.whole;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -181,9 +182,12 @@ class ClientsIT {
                 culver.output()
                         .lines()
                         .filter(line -> line.matches("\\S+ (WARN|ERROR) .*"))
-                        .filter(line -> !line.contains("set culver.mailbox.credential-keys"))
                         .toList();
-        assertEquals(List.of(), warnings);
+        // The server has no credential-keys, and must say so.
+        assertEquals(1, warnings.size(), warnings::toString);
+        assertTrue(
+                warnings.getFirst().contains("set culver.mailbox.credential-keys"),
+                warnings::toString);
     }
 
     private static boolean isInstalled(String program) {
