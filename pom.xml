@@ -45,7 +45,7 @@
     <culver.tests.jvm>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:ReservedCodeCacheSize=200m</culver.tests.jvm>
     <!-- Simulations run virtual threads on a scheduler of their own, and leave most of them unfinished. -->
     <culver.simulation.jvm>--add-opens java.base/java.lang=ALL-UNNAMED -Djdk.trackAllThreads=false</culver.simulation.jvm>
-    <!-- ./mvnw verify leaves out slow tests, integration tests, proofs and packages. The profiles below add them: see docs/testing.md. -->
+    <!-- ./mvnw verify leaves out slow tests, integration tests, proofs and packages. The profiles below add them: see docs/internals/testing.md. -->
     <excludedGroups>slow,proof</excludedGroups>
     <skipITs>true</skipITs>
     <culver.packages.phase>none</culver.packages.phase>
@@ -1057,7 +1057,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- ./mvnw -Psimulate -Dsimulate.seeds=1000 [-Dsimulate.first=1]: see docs/testing.md. -->
+    <!-- ./mvnw -Psimulate -Dsimulate.seeds=1000 [-Dsimulate.first=1]: see docs/internals/testing.md. -->
     <profile>
       <id>simulate</id>
       <properties>
@@ -1070,7 +1070,7 @@
         <defaultGoal>test</defaultGoal>
       </build>
     </profile>
-    <!-- ./mvnw -Pexact -Dexact.mailboxes=2000: see docs/testing.md. -->
+    <!-- ./mvnw -Pexact -Dexact.mailboxes=2000: see docs/internals/testing.md. -->
     <profile>
       <id>exact</id>
       <properties>

@@ -23,7 +23,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: The heap of a is 90 % full
-              runbook: docs/repair.md#full-heap
+              runbook: docs/operating/repair.md#full-heap
   - name: evictions are usual, unless they replace all accounts within a minute
     interval: 1m
     input_series:
@@ -39,7 +39,7 @@ tests:
           - exp_labels: {severity: warning, instance: small}
             exp_annotations:
               summary: Accounts stay in the memory of small for less than a minute
-              runbook: docs/repair.md#accounts-do-not-fit
+              runbook: docs/operating/repair.md#accounts-do-not-fit
   - name: an account that is too large is noticed at once
     interval: 1m
     input_series:
@@ -52,7 +52,7 @@ tests:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: An account is too large for the heap of a
-              runbook: docs/repair.md#account-too-large
+              runbook: docs/operating/repair.md#account-too-large
   - name: a refused load is noticed at once
     interval: 1m
     input_series:
@@ -65,7 +65,7 @@ tests:
           - exp_labels: {severity: warning, instance: a}
             exp_annotations:
               summary: Too many accounts wait to be loaded at a
-              runbook: docs/repair.md#accounts-do-not-fit
+              runbook: docs/operating/repair.md#accounts-do-not-fit
       - {alertname: CulverLoadsRefused, eval_time: 30m, exp_alerts: []}
   - name: refusals name their cause
     interval: 1m
@@ -81,28 +81,28 @@ tests:
           - exp_labels: {severity: warning, instance: c, limit: hashing-wait}
             exp_annotations:
               summary: "c refuses logins: more passwords arrive than it can hash"
-              runbook: docs/repair.md#long-queues
+              runbook: docs/operating/repair.md#long-queues
       - alertname: CulverFrontEndFull
         eval_time: 10m
         exp_alerts:
           - exp_labels: {severity: warning, instance: d, limit: connections}
             exp_annotations:
               summary: "d refuses connections: its heap has no room for more"
-              runbook: docs/repair.md#limits
+              runbook: docs/operating/repair.md#limits
       - alertname: CulverStoreSlow
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: Cassandra answers a too slowly, so calls are refused
-              runbook: docs/repair.md#slow-store
+              runbook: docs/operating/repair.md#slow-store
       - alertname: CulverOverloaded
         eval_time: 5m
         exp_alerts:
           - exp_labels: {severity: critical, instance: b}
             exp_annotations:
               summary: b gets more calls than it can serve
-              runbook: docs/repair.md#overload
+              runbook: docs/operating/repair.md#overload
   - name: a store that fails is noticed within minutes, single failures are not
     interval: 1m
     input_series:
@@ -116,7 +116,7 @@ tests:
           - exp_labels: {severity: critical, instance: a}
             exp_annotations:
               summary: More than a tenth of the calls at a fail
-              runbook: docs/repair.md#store-unavailable
+              runbook: docs/operating/repair.md#store-unavailable
   - name: a disk is nearly full with less than a tenth or 200 MB left
     interval: 1m
     input_series:
@@ -132,11 +132,11 @@ tests:
           - exp_labels: {severity: critical, instance: large, path: /mail}
             exp_annotations:
               summary: The disk of /mail at large is nearly full
-              runbook: docs/repair.md#full-disk
+              runbook: docs/operating/repair.md#full-disk
           - exp_labels: {severity: critical, instance: small, path: /mail}
             exp_annotations:
               summary: The disk of /mail at small is nearly full
-              runbook: docs/repair.md#full-disk
+              runbook: docs/operating/repair.md#full-disk
   - name: nodes that come and go every ten seconds raise an alarm, a rolling restart does not
     interval: 1m
     input_series:
@@ -149,7 +149,7 @@ tests:
           - exp_labels: {severity: warning, instance: a, service: mailbox}
             exp_annotations:
               summary: "a keeps losing mailbox nodes: they restart or hang, or the network fails"
-              runbook: docs/repair.md#nodes-that-come-and-go
+              runbook: docs/operating/repair.md#nodes-that-come-and-go
   - name: a receiver that is away for an hour raises an alarm, one that returns before does not
     interval: 1m
     input_series:
@@ -163,4 +163,4 @@ tests:
           - exp_labels: {severity: info, instance: a}
             exp_annotations:
               summary: A receiver does not take its events from a
-              runbook: docs/events.md#when-a-receiver-is-away
+              runbook: docs/integrating/events.md#when-a-receiver-is-away

@@ -1,4 +1,4 @@
-# Alarms for Prometheus: docs/monitoring.md explains them, docs/repair.md says what to do.
+# Alarms for Prometheus: docs/operating/monitoring.md explains them, docs/operating/repair.md says what to do.
 groups:
   - name: culver
     rules:
@@ -9,7 +9,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
-          runbook: docs/repair.md#store-unavailable
+          runbook: docs/operating/repair.md#store-unavailable
       - alert: CulverStoreUnavailable
         expr: >-
           sum by (instance) (rate(rpc_seconds_count{result="UNAVAILABLE"}[5m])) > 0.1 * sum by (instance) (rate(rpc_seconds_count[5m]))
@@ -17,7 +17,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "More than a tenth of the calls at {{ $labels.instance }} fail"
-          runbook: docs/repair.md#store-unavailable
+          runbook: docs/operating/repair.md#store-unavailable
       - alert: CulverStoreSlow
         expr: >-
           sum by (instance) (rate(culver_limit_hits_total{limit="slow-store"}[2m])) > 0
@@ -25,7 +25,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "Cassandra answers {{ $labels.instance }} too slowly, so calls are refused"
-          runbook: docs/repair.md#slow-store
+          runbook: docs/operating/repair.md#slow-store
       - alert: CulverOverloaded
         expr: >-
           sum by (instance) (rate(culver_limit_hits_total{limit="overload"}[2m])) > 0
@@ -33,7 +33,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} gets more calls than it can serve"
-          runbook: docs/repair.md#overload
+          runbook: docs/operating/repair.md#overload
       # The embedded store needs 64 MiB for changes, also on a small disk.
       - alert: CulverDiskNearlyFull
         expr: >-
@@ -42,21 +42,21 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "The disk of {{ $labels.path }} at {{ $labels.instance }} is nearly full"
-          runbook: docs/repair.md#full-disk
+          runbook: docs/operating/repair.md#full-disk
       - alert: CulverAccountDamaged
         expr: >-
           culver_owner_damaged > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} accounts accept no changes, as they are damaged"
-          runbook: docs/repair.md#damaged-account
+          runbook: docs/operating/repair.md#damaged-account
       - alert: CulverMessageDamaged
         expr: >-
           increase(culver_content_damages_total[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "Damaged messages were found at {{ $labels.instance }}"
-          runbook: docs/repair.md#damaged-account
+          runbook: docs/operating/repair.md#damaged-account
       - alert: CulverObjectsPaused
         expr: >-
           culver_objects_paused == 1
@@ -64,14 +64,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Moving mail to the bucket is paused at {{ $labels.instance }}: {{ $labels.cause }}"
-          runbook: docs/object-storage.md#when-something-is-wrong
+          runbook: docs/operating/object-storage.md#when-something-is-wrong
       - alert: CulverParcelsLost
         expr: >-
           increase(culver_objects_lost_parcels_total[1h]) > 0
         labels: {severity: critical}
         annotations:
           summary: "A bucket has lost old mail, as {{ $labels.instance }} has found"
-          runbook: docs/object-storage.md#when-something-is-wrong
+          runbook: docs/operating/object-storage.md#when-something-is-wrong
       - alert: CulverOldMailStays
         expr: >-
           increase(culver_objects_failures_total[12h]) > 0
@@ -79,7 +79,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "Old mail of some accounts does not move at {{ $labels.instance }}"
-          runbook: docs/repair.md#old-mail-stays
+          runbook: docs/operating/repair.md#old-mail-stays
       - alert: CulverOutcomesUnknown
         expr: >-
           rate(culver_owner_commit_unknown_total[5m]) > 0
@@ -87,14 +87,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The store does not say whether changes were made"
-          runbook: docs/repair.md#unknown-outcomes
+          runbook: docs/operating/repair.md#unknown-outcomes
       - alert: CulverCassandraUnfit
         expr: >-
           culver_cassandra_unfit_nodes > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} Cassandra nodes have a version or setting that commits cannot rely on"
-          runbook: docs/repair.md#unfit-cassandra-node
+          runbook: docs/operating/repair.md#unfit-cassandra-node
       - alert: CulverHeapFull
         expr: >-
           sum by (instance) (jvm_memory_used_bytes{area="heap"}) > 0.9 * sum by (instance) (jvm_memory_max_bytes{area="heap"})
@@ -102,7 +102,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The heap of {{ $labels.instance }} is 90 % full"
-          runbook: docs/repair.md#full-heap
+          runbook: docs/operating/repair.md#full-heap
       - alert: CulverAccountsDoNotFit
         expr: >-
           60 * rate(culver_owner_evictions_total[5m]) > culver_owner_accounts
@@ -110,28 +110,28 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Accounts stay in the memory of {{ $labels.instance }} for less than a minute"
-          runbook: docs/repair.md#accounts-do-not-fit
+          runbook: docs/operating/repair.md#accounts-do-not-fit
       - alert: CulverAccountTooLarge
         expr: >-
           increase(culver_owner_too_large_total[10m]) > 0
         labels: {severity: critical}
         annotations:
           summary: "An account is too large for the heap of {{ $labels.instance }}"
-          runbook: docs/repair.md#account-too-large
+          runbook: docs/operating/repair.md#account-too-large
       - alert: CulverLoadsRefused
         expr: >-
           increase(culver_owner_loads_refused_total[10m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "Too many accounts wait to be loaded at {{ $labels.instance }}"
-          runbook: docs/repair.md#accounts-do-not-fit
+          runbook: docs/operating/repair.md#accounts-do-not-fit
       - alert: CulverCertificateEnds
         expr: >-
           imap_certificate_remaining_seconds < 604800 or culver_services_certificate_remaining_seconds < 604800
         labels: {severity: warning}
         annotations:
           summary: "A certificate of {{ $labels.instance }} ends within a week"
-          runbook: docs/repair.md#certificate-ends
+          runbook: docs/operating/repair.md#certificate-ends
       - alert: CulverTlsFails
         expr: >-
           rate(imap_tls_failures_total[10m]) > 0.2
@@ -139,14 +139,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Many clients cannot connect to {{ $labels.instance }} by TLS"
-          runbook: docs/repair.md#certificate-ends
+          runbook: docs/operating/repair.md#certificate-ends
       - alert: CulverCallRefused
         expr: >-
           increase(culver_refused_calls_total[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "A process called {{ $labels.method }}, which it may not"
-          runbook: docs/repair.md#refused-processes
+          runbook: docs/operating/repair.md#refused-processes
       - alert: CulverPlaintext
         expr: >-
           culver_services_plaintext > 0
@@ -154,7 +154,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.instance }} accepts calls without TLS"
-          runbook: docs/repair.md#refused-processes
+          runbook: docs/operating/repair.md#refused-processes
       - alert: CulverQueueLong
         expr: >-
           culver_owner_waiting > 500 or culver_password_waiting > 30 or search_waiting_tasks > 500
@@ -162,21 +162,21 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $value }} requests wait at {{ $labels.instance }}"
-          runbook: docs/repair.md#long-queues
+          runbook: docs/operating/repair.md#long-queues
       - alert: CulverLoginsRefused
         expr: >-
           increase(culver_limit_hits_total{limit="hashing-wait"}[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses logins: more passwords arrive than it can hash"
-          runbook: docs/repair.md#long-queues
+          runbook: docs/operating/repair.md#long-queues
       - alert: CulverFrontEndFull
         expr: >-
           increase(imap_limit_hits_total{limit="connections"}[5m]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} refuses connections: its heap has no room for more"
-          runbook: docs/repair.md#limits
+          runbook: docs/operating/repair.md#limits
       - alert: CulverNotificationsLate
         expr: >-
           culver_watch_lag_seconds_max > 5
@@ -184,7 +184,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "Clients in IDLE learn of new mail {{ $value }} seconds late"
-          runbook: docs/repair.md#late-notifications
+          runbook: docs/operating/repair.md#late-notifications
       - alert: CulverNodesComeAndGo
         expr: >-
           increase(culver_route_losses_total[2m]) > 4
@@ -192,7 +192,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} keeps losing {{ $labels.service }} nodes: they restart or hang, or the network fails"
-          runbook: docs/repair.md#nodes-that-come-and-go
+          runbook: docs/operating/repair.md#nodes-that-come-and-go
       - alert: CulverNodesDisagree
         expr: >-
           rate(culver_route_strays_total[5m]) > 0
@@ -200,7 +200,7 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "Nodes disagree on who serves which account"
-          runbook: docs/repair.md#nodes-that-disagree
+          runbook: docs/operating/repair.md#nodes-that-disagree
       - alert: CulverGuessing
         expr: >-
           sum by (instance) (rate(imap_logins_total{result="failed"}[5m])) > 1
@@ -208,14 +208,14 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "{{ $value }} logins a second fail at {{ $labels.instance }}"
-          runbook: docs/repair.md#limits
+          runbook: docs/operating/repair.md#limits
       - alert: CulverMisuse
         expr: >-
           increase(imap_alarms_total[1h]) > 0 or increase(culver_alarms_total[1h]) > 0
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.alarm }}: the class audit in the log names the user or address"
-          runbook: docs/monitoring.md#misuse
+          runbook: docs/operating/monitoring.md#misuse
       - alert: CulverSpamFilterAway
         expr: >-
           culver_spam_filter_away == 1
@@ -223,7 +223,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "The spam filter does not learn from {{ $labels.instance }}"
-          runbook: docs/spam.md#when-the-filter-is-away
+          runbook: docs/operating/spam.md#when-the-filter-is-away
       - alert: CulverReceiverAway
         expr: >-
           culver_events_failing_receivers > 0
@@ -231,14 +231,14 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "A receiver does not take its events from {{ $labels.instance }}"
-          runbook: docs/events.md#when-a-receiver-is-away
+          runbook: docs/integrating/events.md#when-a-receiver-is-away
       - alert: CulverIndexCopiesDiscarded
         expr: >-
           increase(search_copies_discarded_total[1h]) > 0
         labels: {severity: info}
         annotations:
           summary: "Copies of search indexes were unusable"
-          runbook: docs/repair.md#discarded-index-copies
+          runbook: docs/operating/repair.md#discarded-index-copies
       - alert: CulverExpiredDataStays
         expr: >-
           increase(culver_sweeper_failures_total[1d]) > 0
@@ -246,4 +246,4 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "Expired data is not deleted"
-          runbook: docs/repair.md#expired-data-stays
+          runbook: docs/operating/repair.md#expired-data-stays

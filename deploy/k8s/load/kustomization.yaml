@@ -1,4 +1,4 @@
-# The load test as a Job, beside an overlay in the namespace "culver". docs/load-test.md has the steps.
+# The load test as a Job, beside an overlay in the namespace "culver". docs/operating/load-test.md has the steps.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 

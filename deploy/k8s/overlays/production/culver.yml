@@ -1,4 +1,4 @@
-# The configuration of all roles; docs/configuration.md has all keys. The manifests set addresses and files by
+# The configuration of all roles; docs/reference/configuration.md has all keys. The manifests set addresses and files by
 # environment variables, which override this file.
 culver:
   cassandra:

@@ -172,7 +172,7 @@ culver:
   login:
     # How clients may log in: SASL mechanisms, comma-separated, the same in front ends and mailbox nodes.
     # Without PLAIN and LOGIN, clients cannot send passwords; IMAP's command LOGIN is then disabled, too.
-    # LOGIN, SCRAM-SHA-256 and SCRAM-SHA-256-PLUS are possible, too: see docs/logins.md.
+    # LOGIN, SCRAM-SHA-256 and SCRAM-SHA-256-PLUS are possible, too: see docs/operating/logins.md.
     mechanisms: PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2
     # Separates two names in the login name of a client: with "*", ada*backup logs in with the password of
     # backup and acts for ada. One of * % / | ! #; empty for none.

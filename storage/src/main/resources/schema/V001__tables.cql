@@ -1,4 +1,4 @@
--- The first tables. docs/data-model.md lists the queries that each one serves.
+-- The first tables. docs/internals/data-model.md lists the queries that each one serves.
 
 -- One partition per account: its log entries, and above them the HEAD row (seq = 9223372036854775807).
 -- Written by conditional batches only.

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares docs/imap-compliance.md with the server and the tests. */
+/** Compares docs/reference/imap-compliance.md with the server and the tests. */
 class ComplianceTest {
 
     private static final Path PROJECT = Path.of("..");
@@ -39,7 +39,7 @@ class ComplianceTest {
     private static final Pattern RULE = Pattern.compile("[A-M]\\d{1,2}");
     private static final List<String> BASE = List.of("IMAP4rev1", "IMAP4rev2");
 
-    private final List<List<String>> rows = rows(PROJECT.resolve("docs/imap-compliance.md"));
+    private final List<List<String>> rows = rows(PROJECT.resolve("docs/reference/imap-compliance.md"));
 
     /** The cells of all tables. */
     private static List<List<String>> rows(Path document) {

@@ -110,8 +110,8 @@ class DocumentsTest {
     @Test
     void findsDeadLinks() {
         Path readme = tree.root().resolve("README.md");
-        assertTrue(isAlive(readme, "docs/running.md#several-nodes"));
-        assertFalse(isAlive(readme, "docs/running.md#nowhere"));
+        assertTrue(isAlive(readme, "docs/operating/running.md#several-nodes"));
+        assertFalse(isAlive(readme, "docs/operating/running.md#nowhere"));
         assertFalse(isAlive(readme, "docs/nowhere.md"));
     }
 

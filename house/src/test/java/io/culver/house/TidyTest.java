@@ -155,12 +155,12 @@ class TidyTest {
 
     @Test
     void everyTableIsInTheDataModel() throws IOException {
-        String document = Files.readString(tree.root().resolve("docs/data-model.md"));
+        String document = Files.readString(tree.root().resolve("docs/internals/data-model.md"));
         List<String> missing = new ArrayList<>();
         for (Path file : tree.files(TidyTest::isTable)) {
             String name = String.valueOf(file.getFileName()).replace(".java", "");
             if (!document.contains(name)) {
-                missing.add("docs/data-model.md does not name " + name);
+                missing.add("docs/internals/data-model.md does not name " + name);
             }
         }
         assertNone(missing);

@@ -25,7 +25,7 @@ class MonitoringFilesTest {
             Pattern.compile("(?m)^\\| `([a-z3_]+)`(?:, `([a-z_]+)`)? \\|");
     private static final Pattern ALERT = Pattern.compile("alert: (\\w+)");
     private static final Pattern LISTED = Pattern.compile("\\b(Culver[A-Z]\\w+)");
-    private static final Pattern RUNBOOK = Pattern.compile("runbook: docs/([\\w.]+)#(\\S+)");
+    private static final Pattern RUNBOOK = Pattern.compile("runbook: docs/([\\w./-]+)#(\\S+)");
 
     private final SourceTree tree = SourceTree.here();
 
@@ -41,7 +41,7 @@ class MonitoringFilesTest {
     }
 
     private Set<String> documented() throws IOException {
-        String page = read("docs/monitoring.md");
+        String page = read("docs/operating/monitoring.md");
         Set<String> names = all(ROW, 1, page);
         ROW.matcher(page)
                 .results()
@@ -77,7 +77,7 @@ class MonitoringFilesTest {
     @Test
     void eachAlarmIsExplained() throws IOException {
         String rules = read("deploy/prometheus/culver.rules.yml");
-        assertEquals(all(ALERT, 1, rules), all(LISTED, 1, read("docs/monitoring.md")));
+        assertEquals(all(ALERT, 1, rules), all(LISTED, 1, read("docs/operating/monitoring.md")));
         for (MatchResult runbook : RUNBOOK.matcher(rules).results().toList()) {
             Path page = tree.root().resolve("docs").resolve(runbook.group(1));
             assertTrue(

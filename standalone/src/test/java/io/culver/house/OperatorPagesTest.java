@@ -44,7 +44,7 @@ class OperatorPagesTest {
         Map<String, String> defaults = new TreeMap<>();
         ConfigFile.defaults().forEach((key, value) -> defaults.put(key, value.toString()));
         Map<String, String> documented =
-                KEY.matcher(page("configuration.md"))
+                KEY.matcher(page("reference/configuration.md"))
                         .results()
                         .collect(
                                 Collectors.toMap(
@@ -57,7 +57,7 @@ class OperatorPagesTest {
 
     @Test
     void hasEveryMetric() throws IOException {
-        String page = page("monitoring.md");
+        String page = page("operating/monitoring.md");
         Set<String> metrics = found(METRIC);
         assertTrue(metrics.size() > 30, metrics::toString);
         assertMissesNone(metrics, name -> page.contains("\n| `" + name + "` |"));
@@ -65,7 +65,7 @@ class OperatorPagesTest {
 
     @Test
     void hasEveryLimit() throws IOException {
-        String page = page("repair.md");
+        String page = page("operating/repair.md");
         Set<String> limits =
                 Stream.of(
                                 io.culver.imap.limits.ClientLimit.values(),
@@ -84,7 +84,7 @@ class OperatorPagesTest {
     void listsEveryError() throws IOException {
         Set<String> errors = found(ERROR);
         assertTrue(errors.size() > 10, errors::toString);
-        String page = page("repair.md");
+        String page = page("operating/repair.md");
         String rows =
                 FIRST_CELL
                         .matcher(page.substring(page.indexOf("## Errors in the log")))
@@ -96,7 +96,7 @@ class OperatorPagesTest {
 
     @Test
     void namesOnlyWarningsThatAreLogged() throws IOException {
-        Set<String> named = quoted(NAMED_WARNING, page("repair.md"));
+        Set<String> named = quoted(NAMED_WARNING, page("operating/repair.md"));
         assertFalse(named.isEmpty());
         Set<String> logged = found(WARNING);
         assertMissesNone(named, logged::contains);

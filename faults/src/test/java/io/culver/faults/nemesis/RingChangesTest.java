@@ -12,7 +12,7 @@ class RingChangesTest {
     @Test
     void theManualHasTheCommandsThatStormsRun() throws IOException {
         List<String> manual =
-                Files.readAllLines(Path.of("../docs/cassandra.md")).stream()
+                Files.readAllLines(Path.of("../docs/operating/cassandra.md")).stream()
                         .map(String::strip)
                         .toList();
         for (String command :

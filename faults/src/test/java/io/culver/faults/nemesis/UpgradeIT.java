@@ -73,7 +73,7 @@ class UpgradeIT {
         check(List.copyOf(history));
     }
 
-    /** In the order of docs/upgrading.md: mailbox nodes, search nodes, front ends. */
+    /** In the order of docs/operating/upgrading.md: mailbox nodes, search nodes, front ends. */
     @ParameterizedTest
     @MethodSource("olderVersions")
     @Proof(group = ProofGroup.VERSIONS, minutes = 10)

@@ -135,7 +135,7 @@ class SchemaMigratorIT {
             var home = new HomeTable(session, new Keyspace(own.keyspace()));
             assertEquals(own.localDatacenter(), home.findOrClaim("elsewhere"));
 
-            // The statement of docs/cassandra.md for a move to another data centre.
+            // The statement of docs/operating/cassandra.md for a move to another data centre.
             session.execute("UPDATE home SET datacenter = 'elsewhere' WHERE id = 0 IF EXISTS");
             assertEquals(
                     "Cassandra keyspace schema_kept is used in data centre elsewhere, and cannot be"

@@ -11,7 +11,7 @@ import java.util.List;
  * @param phones connections in IDLE
  */
 public record People(List<Login> accounts, int connected, int programs, int phones) {
-    /** The share of users that are connected at the busiest time: {@code docs/capacity.md}. */
+    /** The share of users that are connected at the busiest time: {@code docs/operating/capacity.md}. */
     public static final double CONNECTED = 0.3;
 
     /** The connections of each of them. */
@@ -26,7 +26,7 @@ public record People(List<Login> accounts, int connected, int programs, int phon
         }
     }
 
-    /** As many are connected as {@code docs/capacity.md} assumes. */
+    /** As many are connected as {@code docs/operating/capacity.md} assumes. */
     public static People of(List<Login> accounts) {
         return of(accounts, CONNECTED);
     }

@@ -38,10 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Health and metrics as {@code docs/monitoring.md} describes them. */
+/** Health and metrics as {@code docs/operating/monitoring.md} describes them. */
 @Tag("slow")
 class ManagementTest {
-    private static final Path DOCUMENT = Path.of("..", "docs", "monitoring.md");
+    private static final Path DOCUMENT = Path.of("..", "docs", "operating/monitoring.md");
     private static final Pattern METRIC =
             Pattern.compile("(?m)^\\| `((?:culver|imap|rpc|search)_[a-z_]+)` \\|(.*)$");
 

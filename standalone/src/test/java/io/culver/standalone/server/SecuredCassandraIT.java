@@ -53,7 +53,7 @@ class SecuredCassandraIT {
         }
     }
 
-    /** With the rights that docs/cassandra.md names. */
+    /** With the rights that docs/operating/cassandra.md names. */
     @Test
     void opensWithPasswordAndCertificate() throws IOException {
         Path password = Files.writeString(folder.resolve("own-password"), "x y\n");
@@ -88,7 +88,7 @@ class SecuredCassandraIT {
         var lines = new LoggedLines("TEXT");
         lines.listen();
         try (CqlSession administrator = cassandra.logIn()) {
-            Files.readAllLines(Path.of("..", "docs", "cassandra.md")).stream()
+            Files.readAllLines(Path.of("..", "docs", "operating/cassandra.md")).stream()
                     .filter(line -> line.matches(" +(CREATE ROLE|GRANT) .*"))
                     .forEach(line ->
                             administrator.execute(patiently(line.replace("culver", "fresh"))));

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the part of docs/backup.md for clusters word for word, and with bad input. Two accounts
+ * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two accounts
  * have their mail in a bucket.
  */
 @Proof(group = ProofGroup.CASSANDRA, minutes = 5)
@@ -212,9 +212,9 @@ class CassandraBackupIT {
         return documented(text, "is whole");
     }
 
-    /** The first commands in docs/backup.md that contain one text and not the other. */
+    /** The first commands in docs/operating/backup.md that contain one text and not the other. */
     private String documented(String text, String not) throws IOException {
-        return Stream.of(Files.readString(Path.of("../docs/backup.md")).split("\n\n"))
+        return Stream.of(Files.readString(Path.of("../docs/operating/backup.md")).split("\n\n"))
                 .filter(it -> it.startsWith("    ") && it.contains(text) && !it.contains(not))
                 .findFirst()
                 .orElseThrow()

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A real Exim checks logins with the authenticator of {@code docs/delivery.md}. */
+/** A real Exim checks logins with the authenticator of {@code docs/integrating/delivery.md}. */
 @Timeout(300)
 class EximIT {
     private static final int LOGIN_FAILED = 28;
@@ -80,7 +80,7 @@ class EximIT {
 
     private Path configuration() throws IOException, InterruptedException {
         String authenticator =
-                Files.readString(Path.of("../docs/delivery.md"))
+                Files.readString(Path.of("../docs/integrating/delivery.md"))
                         .replaceFirst("(?s).*( {4}culver_plain:.*?\n)\n.*", "$1")
                         .replace("/run/culver", folder.toString());
         // GnuTLS cannot read the keys that Java writes.

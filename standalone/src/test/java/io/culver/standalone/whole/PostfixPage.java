@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Culver and Postfix as {@code docs/postfix.md} sets them up, but with other ports and directories.
+ * Culver and Postfix as {@code docs/integrating/postfix.md} sets them up, but with other ports and directories.
  */
 final class PostfixPage {
     static final String ADA = "ada@example.org";
@@ -36,7 +36,7 @@ final class PostfixPage {
 
     private final int auth = ReservedPort.next();
     private final int lookup = ReservedPort.next();
-    private final String page = Files.readString(Path.of("../docs/postfix.md"));
+    private final String page = Files.readString(Path.of("../docs/integrating/postfix.md"));
     private final Path folder;
     private final SelfSignedCertificate pair;
 

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Parses a transcript file. {@code docs/testing.md} describes the format. */
+/** Parses a transcript file. {@code docs/internals/testing.md} describes the format. */
 final class TranscriptParser {
     private static final Pattern SESSION_LINE = Pattern.compile("(?:([A-Z]) )?([CS]):(?: (.*))?");
 

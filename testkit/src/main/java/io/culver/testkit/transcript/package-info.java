@@ -1,6 +1,6 @@
 /**
  * Runs transcripts: IMAP sessions as text files, which specify the behaviour of the server. {@code
- * docs/testing.md} describes the format. {@code Transcripts} makes tests of files; {@code
+ * docs/internals/testing.md} describes the format. {@code Transcripts} makes tests of files; {@code
  * TranscriptRunner} runs one.
  */
 @NullMarked
