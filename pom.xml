@@ -32,7 +32,7 @@
     <module>frontend-imap</module>
     <module>frontend-lmtp</module>
     <module>transfer</module>
-    <module>operations</module>
+    <module>mailbox-node</module>
     <module>frontend-http</module>
     <module>standalone</module>
     <module>perf</module>
@@ -171,7 +171,7 @@
       </dependency>
       <dependency>
         <groupId>io.culver</groupId>
-        <artifactId>culver-operations</artifactId>
+        <artifactId>culver-mailbox-node</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

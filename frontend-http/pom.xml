@@ -22,7 +22,7 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
-      <artifactId>culver-operations</artifactId>
+      <artifactId>culver-mailbox-node</artifactId>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

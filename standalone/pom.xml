@@ -104,7 +104,7 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
-      <artifactId>culver-operations</artifactId>
+      <artifactId>culver-mailbox-node</artifactId>
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>

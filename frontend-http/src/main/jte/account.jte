@@ -1,13 +1,13 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Amounts
 @import io.culver.http.console.text.Words
-@import io.culver.operations.account.AccountQuota
-@import io.culver.operations.account.ChangeQuota
-@import io.culver.operations.account.ShowAccount
-@import io.culver.operations.login.ListLogins
-@import io.culver.operations.login.ListSessions
-@import io.culver.operations.login.ShowSecondFactor
-@import io.culver.operations.past.HistoryChange
+@import io.culver.node.account.AccountQuota
+@import io.culver.node.account.ChangeQuota
+@import io.culver.node.account.ShowAccount
+@import io.culver.node.login.ListLogins
+@import io.culver.node.login.ListSessions
+@import io.culver.node.login.ShowSecondFactor
+@import io.culver.node.past.HistoryChange
 @import java.util.List
 @import java.util.Map
 @param Visit v

@@ -3,8 +3,8 @@
 @import io.culver.http.console.page.AccountsPage
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.text.Words
-@import io.culver.operations.account.AddAccounts
-@import io.culver.operations.listing.ListedAccount
+@import io.culver.node.account.AddAccounts
+@import io.culver.node.listing.ListedAccount
 @param Visit v
 @param Words t
 @param Listing<ListedAccount> accounts = null

@@ -1,9 +1,9 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.operations.access.AddAdministrator
-@import io.culver.operations.access.ListAdministrators
-@import io.culver.operations.access.RemoveAdministrator
+@import io.culver.node.access.AddAdministrator
+@import io.culver.node.access.ListAdministrators
+@import io.culver.node.access.RemoveAdministrator
 @param Visit v
 @param Words t
 @param ListAdministrators.Page page

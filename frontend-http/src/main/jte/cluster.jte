@@ -1,6 +1,6 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.operations.cluster.ClusterState
+@import io.culver.node.cluster.ClusterState
 @import java.util.List
 @param Visit v
 @param Words t

@@ -2,8 +2,8 @@
 @import io.culver.http.console.page.DevicesPage
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.operations.login.ListLogins
-@import io.culver.operations.login.ListSessions
+@import io.culver.node.login.ListLogins
+@import io.culver.node.login.ListSessions
 @import java.util.List
 @param Visit v
 @param Words t

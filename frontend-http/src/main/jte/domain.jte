@@ -2,9 +2,9 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Amounts
 @import io.culver.http.console.text.Words
-@import io.culver.operations.domain.ChangeDomain
-@import io.culver.operations.domain.RemoveDomain
-@import io.culver.operations.domain.ShowDomain
+@import io.culver.node.domain.ChangeDomain
+@import io.culver.node.domain.RemoveDomain
+@import io.culver.node.domain.ShowDomain
 @param Visit v
 @param Words t
 @param ShowDomain.Shown shown

@@ -2,9 +2,9 @@
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.operations.access.AccessTrail
-@import io.culver.operations.past.Consent
-@import io.culver.operations.past.HistoryChange
+@import io.culver.node.access.AccessTrail
+@import io.culver.node.past.Consent
+@import io.culver.node.past.HistoryChange
 @import java.util.List
 @param Visit v
 @param Words t

@@ -2,8 +2,8 @@
 @import io.culver.http.console.page.Listing
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.operations.past.BringBack
-@import io.culver.operations.past.ListMissing
+@import io.culver.node.past.BringBack
+@import io.culver.node.past.ListMissing
 @import java.time.Duration
 @param Visit v
 @param Words t

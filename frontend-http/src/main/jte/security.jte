@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
-@import io.culver.operations.account.SetPassword
-@import io.culver.operations.login.RemoveSecondFactor
-@import io.culver.operations.login.ShowSecondFactor
+@import io.culver.node.account.SetPassword
+@import io.culver.node.login.RemoveSecondFactor
+@import io.culver.node.login.ShowSecondFactor
 @param Visit v
 @param Words t
 @param boolean hasPassword

@@ -3,8 +3,8 @@
 @import io.culver.http.console.page.SharingPage
 @import io.culver.http.console.text.Words
 @import io.culver.model.MailboxName
-@import io.culver.operations.mailbox.ListShares
-@import io.culver.operations.mailbox.ShareMailbox
+@import io.culver.node.mailbox.ListShares
+@import io.culver.node.mailbox.ShareMailbox
 @import java.util.List
 @param Visit v
 @param Words t

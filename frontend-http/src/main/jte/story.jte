@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.operations.past.FindMessages
-@import io.culver.operations.past.ShowStory
+@import io.culver.node.past.FindMessages
+@import io.culver.node.past.ShowStory
 @import java.util.List
 @param Visit v
 @param Words t

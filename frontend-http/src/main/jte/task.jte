@@ -2,11 +2,11 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
-@import io.culver.operations.account.AddAccounts
-@import io.culver.operations.past.ListMissing
-@import io.culver.operations.past.Recovery
-@import io.culver.operations.task.Task
-@import io.culver.operations.task.TaskState
+@import io.culver.node.account.AddAccounts
+@import io.culver.node.past.ListMissing
+@import io.culver.node.past.Recovery
+@import io.culver.node.task.Task
+@import io.culver.node.task.TaskState
 @param Visit v
 @param Words t
 @param Task task

@@ -1,8 +1,8 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.operations.past.Recovery
-@import io.culver.operations.past.Undo
+@import io.culver.node.past.Recovery
+@import io.culver.node.past.Undo
 @import java.util.List
 @param Visit v
 @param Words t

@@ -1,10 +1,10 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.page.UndoPage
-@import io.culver.operations.login.Device
-@import io.culver.operations.login.RevokeAppPassword
-@import io.culver.operations.past.ListActivity
-@import io.culver.operations.past.Undo
+@import io.culver.node.login.Device
+@import io.culver.node.login.RevokeAppPassword
+@import io.culver.node.past.ListActivity
+@import io.culver.node.past.Undo
 @import java.util.Optional
 @param Visit v
 @param Device logins

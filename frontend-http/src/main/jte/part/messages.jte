@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.operations.past.BringBack
-@import io.culver.operations.past.ListedMessage
+@import io.culver.node.past.BringBack
+@import io.culver.node.past.ListedMessage
 @import java.util.List
 @param Visit v
 @param List<ListedMessage> messages

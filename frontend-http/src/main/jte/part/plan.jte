@@ -1,7 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.QuotaResource
-@import io.culver.operations.past.Recovery
+@import io.culver.node.past.Recovery
 @param Visit v
 @param Recovery plan
 @param boolean isShown

@@ -7,7 +7,6 @@ import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.Recipients;
@@ -15,12 +14,9 @@ import io.culver.accounts.directory.RecordedNames;
 import io.culver.accounts.directory.RecordingDirectory;
 import io.culver.accounts.directory.SharedWithAnyone;
 import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.domains.StandardQuotas;
 import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.DirectoryGrpcService;
-import io.culver.accounts.grpc.GroupAdministrationGrpcService;
-import io.culver.accounts.grpc.LimitAdministrationGrpcService;
-import io.culver.accounts.grpc.LoginAdministrationGrpcService;
-import io.culver.accounts.grpc.SessionAdministrationGrpcService;
 import io.culver.accounts.grpc.SubmissionGrpcService;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.AccountLimits;
@@ -41,13 +37,9 @@ import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
@@ -63,8 +55,7 @@ public final class AccountService implements AutoCloseable {
                     new ArrayBlockingQueue<>(LoginHistoryLimits.RECORDED_LOGINS_QUEUE),
                     Thread.ofVirtual().factory(),
                     new ThreadPoolExecutor.DiscardPolicy());
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+
     private final AccountStore store;
     private final HostedDomains domains;
     private final Passwords passwords;
@@ -74,9 +65,16 @@ public final class AccountService implements AutoCloseable {
     private final RevokedLogins revoked;
     private final LoginHistory logins;
     private final RecordedNames names;
-    private final List<Object> parts = new ArrayList<>();
+    private final NameForms forms;
+    private final AppPasswords appPasswords;
+    private final SecondFactors secondFactors;
+    private final ActingUsers actingUsers;
+    private final Authenticator authenticator;
+    private final StandardQuotas quotas;
     private final List<BindableService> forNodes;
-    private final List<BindableService> forOperators;
+
+    /** Work that the node must repeat, with the time before it first runs. */
+    public record Periodic(String name, Duration first, Duration period, Runnable work) {}
 
     /**
      * Creates the service.
@@ -91,22 +89,23 @@ public final class AccountService implements AutoCloseable {
             AccountEnvironment node) {
         Clock clock = node.clock();
         RandomGenerator random = node.random();
-        var forms = new NameForms(config.defaultDomain());
+        quotas = node.quotas();
+        forms = new NameForms(config.defaultDomain());
         names = new RecordedNames(plainStore.registry(), plainStore.directory(), forms, clock);
-        domains = domains(plainStore, forms, mail, node);
+        domains = domains(plainStore, mail, node);
         store = decorated(plainStore, domains.directory(), config.credentialKeys(), clock);
         passwords =
                 new Passwords(
                         clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
         accounts = new Accounts(store, mail, passwords, clock, random);
-        grants = grants(node);
+        grants = new Grants(store.grants(), clock, random);
         revoked = new RevokedLogins(grants, node.sessions());
         accounts.onAccessChange(revoked);
         var credentials = new CredentialRepository(store.credentials());
-        var appPasswords =
+        appPasswords =
                 new AppPasswords(credentials, node.threads(), revoked::revoked, clock, random);
-        var secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
-        var actingUsers = new ActingUsers(credentials, revoked::revoked);
+        secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
+        actingUsers = new ActingUsers(credentials, revoked::revoked);
         ScramLogins scram = scram(config.scram(), node, credentials);
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         var external = new ExternalLogins(identities, store.directory(), accounts);
@@ -120,34 +119,20 @@ public final class AccountService implements AutoCloseable {
                         scram,
                         external,
                         throttle.users()::position);
-        var authenticator =
+        authenticator =
                 new Authenticator(store.directory(), byPassword, scram, external, actingUsers);
-        logins = history(config, node);
+        logins =
+                new LoginHistory(
+                        store, recording, clock, random, config.countries(), node.meters());
         forNodes =
                 List.of(
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
-                        directory(node, forms, identities, authenticator));
-        parts.addAll(List.of(forms, credentials, appPasswords, secondFactors, actingUsers));
-        parts.add(authenticator);
-        parts.addAll(List.of(config.countries(), node.sessions(), node.otherNodes()));
-        forOperators =
-                List.of(
-                        new SessionAdministrationGrpcService(
-                                accounts, node.sessions(), revoked, node.streams()),
-                        new LoginAdministrationGrpcService(
-                                accounts, appPasswords, secondFactors, actingUsers, logins),
-                        new LimitAdministrationGrpcService(throttle, node.otherNodes()),
-                        new GroupAdministrationGrpcService(new Groups(store)));
+                        directory(node, identities));
     }
 
-    private HostedDomains domains(
-            AccountStore plain, NameForms forms, MailLifecycle mail, AccountEnvironment node) {
-        every(
-                DomainLimits.QUOTA_CHECK,
-                DomainLimits.QUOTA_CHECK,
-                node.threads(),
-                node.quotas()::check);
+    private HostedDomains domains(AccountStore plain, MailLifecycle mail, AccountEnvironment node) {
+
         var directory =
                 new EquivalentNames(new RecordingDirectory(plain.directory(), names), forms);
         return new HostedDomains(
@@ -171,11 +156,7 @@ public final class AccountService implements AutoCloseable {
                 plain.registry());
     }
 
-    private BindableService directory(
-            AccountEnvironment node,
-            NameForms forms,
-            IdentitySources identities,
-            Authenticator authenticator) {
+    private BindableService directory(AccountEnvironment node, IdentitySources identities) {
         return new DirectoryGrpcService(
                 throttle,
                 authenticator,
@@ -186,39 +167,6 @@ public final class AccountService implements AutoCloseable {
                 accounts,
                 new Recipients(store, accounts, forms, identities, node.clock()),
                 node.streams());
-    }
-
-    private Grants grants(AccountEnvironment node) {
-        var signed = new Grants(store.grants(), node.clock(), node.random());
-        every(
-                AccountLimits.FIRST_CLEANUP,
-                AccountLimits.CLEANUP_INTERVAL,
-                node.threads(),
-                signed::deleteOldRecords);
-        return signed;
-    }
-
-    private LoginHistory history(AccountsConfig config, AccountEnvironment node) {
-        var history =
-                new LoginHistory(
-                        store,
-                        recording,
-                        node.clock(),
-                        node.random(),
-                        config.countries(),
-                        node.meters());
-        Duration period = Duration.ofMinutes(10);
-        every(period, period, recording, history::writeCounted);
-        return history;
-    }
-
-    private void every(Duration first, Duration period, Executor threads, Runnable task) {
-        var _ =
-                timer.scheduleAtFixedRate(
-                        () -> threads.execute(task),
-                        first.toMillis(),
-                        period.toMillis(),
-                        TimeUnit.MILLISECONDS);
     }
 
     private ScramLogins scram(
@@ -267,24 +215,48 @@ public final class AccountService implements AutoCloseable {
         return revoked;
     }
 
-    /** The objects that operations work on. */
-    public List<Object> parts() {
-        var all =
-                new ArrayList<Object>(
-                        List.of(
-                                store,
-                                store.directory(),
-                                store.registry(),
-                                domains,
-                                passwords,
-                                accounts,
-                                accounts.groups(),
-                                grants,
-                                revoked,
-                                throttle,
-                                logins));
-        all.addAll(parts);
-        return all;
+    public NameForms forms() {
+        return forms;
+    }
+
+    public Passwords passwords() {
+        return passwords;
+    }
+
+    public AppPasswords appPasswords() {
+        return appPasswords;
+    }
+
+    public SecondFactors secondFactors() {
+        return secondFactors;
+    }
+
+    public ActingUsers actingUsers() {
+        return actingUsers;
+    }
+
+    public Authenticator authenticator() {
+        return authenticator;
+    }
+
+    public Throttle throttle() {
+        return throttle;
+    }
+
+    public List<Periodic> periodicWork() {
+        Duration counting = Duration.ofMinutes(10);
+        return List.of(
+                new Periodic(
+                        "domain-quotas",
+                        DomainLimits.QUOTA_CHECK,
+                        DomainLimits.QUOTA_CHECK,
+                        quotas::check),
+                new Periodic(
+                        "grants",
+                        AccountLimits.FIRST_CLEANUP,
+                        AccountLimits.CLEANUP_INTERVAL,
+                        grants::deleteOldRecords),
+                new Periodic("login-counts", counting, counting, logins::writeCounted));
     }
 
     /** The gRPC services for front ends and other nodes. The caller checks who calls them. */
@@ -292,14 +264,9 @@ public final class AccountService implements AutoCloseable {
         return forNodes;
     }
 
-    /** The gRPC services for operators. The caller checks who calls them. */
-    public List<BindableService> forOperators() {
-        return forOperators;
-    }
-
     @Override
     public void close() {
-        timer.shutdownNow();
+
         passwords.close();
         logins.flush();
         recording.shutdown();

@@ -18,10 +18,16 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
+import io.culver.accounts.AccountService;
+import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
-import io.culver.mailbox.restore.StoreStart;
 import io.culver.mailbox.store.Store;
+import io.culver.node.MailboxNode;
+import io.culver.node.api.Call;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.Topic;
+import io.culver.node.backup.StoreStart;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -70,7 +76,7 @@ class ArchitectureTest {
                         "imap",
                         "lmtp",
                         "transfer",
-                        "operations",
+                        "node",
                         "http",
                         "standalone",
                         "testkit",
@@ -163,7 +169,7 @@ class ArchitectureTest {
                                         .and(
                                                 resideOutsideOfPackages(
                                                         "io.culver.http..",
-                                                        "io.culver.operations..",
+                                                        "io.culver.node..",
                                                         "io.culver.proto..",
                                                         "io.culver.model.."))));
         check(
@@ -172,7 +178,55 @@ class ArchitectureTest {
                         .resideInAPackage("io.culver.http..")
                         .should()
                         .dependOnClassesThat()
-                        .haveFullyQualifiedName("io.culver.operations.api.Services"));
+                        .belongToAnyOf(Call.class, Dispatcher.class, MailboxNode.class));
+    }
+
+    @Test
+    void theCoreAndTheOtherServicesKnowNoTopic() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..",
+                                "io.culver.accounts..",
+                                "io.culver.imap..",
+                                "io.culver.lmtp..",
+                                "io.culver.search..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage("io.culver.node.."));
+    }
+
+    /** So an operation gets only what its topic names. */
+    @Test
+    void onlyTopicsSeeTheWholeCore() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.node.*..")
+                        .and()
+                        .doNotImplement(Topic.class)
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(
+                                MailboxService.class, MailParts.class, AccountService.class));
+    }
+
+    @Test
+    void aNodeRepeatsWorkOnlyByRounds() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..", "io.culver.accounts..", "io.culver.node..")
+                        .should()
+                        .callMethodWhere(
+                                describe(
+                                        "starts a timer",
+                                        call ->
+                                                call.getName()
+                                                        .matches(
+                                                                "schedule(AtFixedRate|WithFixedDelay)"))));
     }
 
     @Test
@@ -201,7 +255,7 @@ class ArchitectureTest {
                         .resideInAPackage("io.culver.accounts.."));
     }
 
-    /** Classes that build a node or open a store may see more, and a move carries all records. */
+    /** Classes that build a node or open a store may see more. */
     @Test
     void theMailSideSeesFewClassesOfAccounts() {
         String seen =
@@ -214,10 +268,8 @@ class ArchitectureTest {
                         .that()
                         .resideInAPackage("io.culver.mailbox.*..")
                         .and()
-                        .resideOutsideOfPackage("io.culver.mailbox.move")
-                        .and()
                         .haveNameNotMatching(
-                                ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes|AccountPartCodec)(\\$.*)?")
+                                ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes)(\\$.*)?")
                         .should()
                         .dependOnClassesThat(
                                 resideInAPackage("io.culver.accounts..")
@@ -233,7 +285,7 @@ class ArchitectureTest {
         check(
                 noClasses()
                         .that()
-                        .resideInAPackage("io.culver.mailbox..")
+                        .resideInAnyPackage("io.culver.mailbox..", "io.culver.node..")
                         .and()
                         .doNotBelongToAnyOf(MailboxService.class, StoreCopy.class, StoreStart.class)
                         .should()
@@ -262,7 +314,7 @@ class ArchitectureTest {
     void eachTechnologyHasOneHome() {
         home("com.datastax..", "..cassandra..");
         home("com.nimbusds..", "..oidc..");
-        home("org.apache.hc..", "io.culver.operations.event..");
+        home("org.apache.hc..", "io.culver.node.event..");
         home("com.unboundid..", "..ldap..");
         home("org.rocksdb..", "..embedded..");
         home("software.amazon..", "..s3..");
@@ -306,7 +358,6 @@ class ArchitectureTest {
                                 "io.culver.mailbox.store..",
                                 "io.culver.mailbox.owner..",
                                 "io.culver.mailbox.contents..",
-                                "io.culver.mailbox.history..",
                                 "io.culver.mailbox.peer..",
                                 "io.culver.mailbox.search..",
                                 "io.culver.mailbox.sharing..",

@@ -39,7 +39,8 @@ class ComplianceTest {
     private static final Pattern RULE = Pattern.compile("[A-M]\\d{1,2}");
     private static final List<String> BASE = List.of("IMAP4rev1", "IMAP4rev2");
 
-    private final List<List<String>> rows = rows(PROJECT.resolve("docs/reference/imap-compliance.md"));
+    private final List<List<String>> rows =
+            rows(PROJECT.resolve("docs/reference/imap-compliance.md"));
 
     /** The cells of all tables. */
     private static List<List<String>> rows(Path document) {

@@ -1,9 +1,9 @@
 package io.culver.simulation;
 
 import io.culver.mailbox.codec.EntryCodec;
-import io.culver.mailbox.history.RestoreMail;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.node.past.history.RestoreMail;
 import io.culver.simulation.disk.SharedStore;
 import io.culver.simulation.mail.ModelQuota;
 import io.culver.simulation.mail.Restoration;

@@ -24,7 +24,6 @@ final class GuardedServices {
     private static final Logger log = LoggerFactory.getLogger(GuardedServices.class);
 
     private final List<BindableService> nodes;
-    private final List<BindableService> operators;
 
     /** The checks of calls by other nodes, the first one last. */
     private final List<ServerInterceptor> checks;
@@ -33,16 +32,13 @@ final class GuardedServices {
 
     /**
      * @param nodes the services for front ends and the search service
-     * @param operators the services for operators only
      * @param checks of calls by other nodes
      */
     GuardedServices(
-            List<BindableService> nodes,
-            List<BindableService> operators,
-            List<ServerInterceptor> checks,
-            MeterRegistry meters) {
+            List<BindableService> nodes, List<ServerInterceptor> checks, MeterRegistry meters) {
+
         this.nodes = nodes;
-        this.operators = operators;
+
         this.checks = new ArrayList<>(checks);
         this.checks.add(new CallingFrontEnd.Recognition());
         interceptors = List.of(errors(meters), new MetricsInterceptor(meters), new ReceivedFacts());
@@ -70,7 +66,7 @@ final class GuardedServices {
         var gate = new TokenInterceptor(token);
         var commands = new AdministrationLog();
         return Stream.concat(
-                        guarded(Stream.concat(operators.stream(), further.stream()), gate)
+                        guarded(further.stream(), gate)
                                 .map(service -> ServerInterceptors.intercept(service, commands)),
                         guarded(nodes.stream(), gate))
                 .toList();

@@ -4,34 +4,30 @@ import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.domains.StandardQuotas;
 import io.culver.accounts.source.IdentitySources;
-import io.culver.mailbox.event.EventEnvironment;
-import io.culver.mailbox.event.Feeds;
-import io.culver.mailbox.event.Receivers;
-import io.culver.mailbox.expiry.MailExpiry;
+import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.DialoguesGrpcService;
 import io.culver.mailbox.grpc.GrantCheck;
-import io.culver.mailbox.grpc.IndexesGrpcService;
 import io.culver.mailbox.grpc.MisroutedCalls;
 import io.culver.mailbox.grpc.OriginInterceptor;
-import io.culver.mailbox.grpc.SearchAdministrationGrpcService;
-import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.grpc.SweepingGrpcService;
 import io.culver.mailbox.grpc.WorkInterceptor;
 import io.culver.mailbox.handover.AccountsInUse;
-import io.culver.mailbox.objects.ObjectStorage;
+import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.LogBounds;
-import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
-import io.culver.mailbox.restore.StoreStart;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.TextSearch;
-import io.culver.mailbox.spam.SpamLearning;
-import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
@@ -39,11 +35,7 @@ import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
-import io.culver.mailbox.work.Step;
-import io.culver.mailbox.work.Workload;
-import io.culver.model.AccountId;
 import io.culver.proto.dialogue.DialogueRules;
-import io.culver.proto.routing.Nodes;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
@@ -54,40 +46,32 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
- * Creates and owns all objects between the store and the gRPC services. Servers must run calls on
- * {@link #threads}.
+ * The core of a mailbox node: creates and owns all that front ends need between the store and gRPC.
+ * Servers must run calls on {@link #threads}.
  */
 public final class MailboxService implements AutoCloseable {
-    private final NodeThreads threads = new NodeThreads();
+    /** The unit in which watches and announcements count time. */
+    private static final Duration TICK = Duration.ofSeconds(1);
+
+    private final MailboxServiceConfig config;
+    private final NodeEnvironment node;
+    private final CoreHooks hooks = new CoreHooks();
+    private final StoreCopy copy;
     private final StandardQuotas quotas;
     private final AccountOwners owners;
-    private final Optional<ObjectStorage> objects;
-    private final Optional<SpamLearning> learning;
-    private final Feeds events;
-    private final MailExpiry expiry;
     private final Watches watches;
     private final DialogueFollowers dialogues;
     private final Runnable unfollowPeers;
     private final AccountService accounts;
-    private final Function<Nodes, BindableService> searchAdministration;
+    private final MailParts mail;
     private final GuardedServices services;
-    private final List<Object> parts = new ArrayList<>();
 
-    /** They need the owners, which notify them. */
-    private volatile LogReceiver receivers = LogReceiver.NONE;
-
-    /**
-     * Creates the service. No account is loaded yet.
-     *
-     * @param store closed by the caller, after this service
-     * @param random for ids, salts and keys; must be cryptographically secure
-     */
+    /** Creates the core of the only node, which has all contents and users in its store. */
     public MailboxService(
             MailboxServiceConfig config,
             Store store,
@@ -99,130 +83,105 @@ public final class MailboxService implements AutoCloseable {
         this(
                 config,
                 store,
+                Optional.empty(),
                 textSearch,
-                Peers.NONE,
                 IdentitySources.NONE,
-                clock,
-                random,
-                meters,
-                tracer);
+                NodeEnvironment.of(Peers.NONE, clock, random, meters, tracer));
     }
 
     /**
-     * Creates the service as one of several nodes.
+     * Creates the core. No account is loaded yet.
      *
-     * @param peers the other nodes, which are notified of changes to accounts that belong to them
-     * @param identities other systems that authenticate users; closed by the caller, after this
-     *     service
+     * @param rows closed by the caller, after this service
+     * @param identities other systems that authenticate users; closed likewise
      */
     public MailboxService(
             MailboxServiceConfig config,
-            Store store,
+            Store rows,
+            Optional<? extends OutsideContents> outside,
             TextSearch textSearch,
-            Peers peers,
             IdentitySources identities,
-            Clock clock,
-            RandomGenerator random,
-            MeterRegistry meters,
-            Tracer tracer) {
-        var node = NodeEnvironment.of(config, store, peers, threads, clock, random, meters);
-        objects = node.objects();
-        learning = node.spamLearning();
-        quotas = new StandardQuotas(store.accounts().registry(), clock);
-        owners = owners(node, new OwnerMetrics(meters, tracer));
-        expiry = node.expiry(owners);
-        var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
-        Executor background = workload.inBackground(threads.calls());
-        watches = new Watches(owners, background, meters);
-        followOtherNodes(peers);
-        dialogues = DialogueFollowers.of(new DialogueRules(clock));
-        unfollowPeers = peers.follow(dialogues.rules());
-        var streaming = new Streaming(threads.calls());
-        IndexCopies indexCopies = node.indexCopies();
-        accounts = accounts(node, identities, indexCopies);
-        var mail = new MailParts(node, accounts, owners, textSearch, indexCopies);
-        events = startReceivers(node.events(owners, accounts, workload));
-        startSweeping(node, indexCopies, background);
-        var forNodes = new ArrayList<>(mail.forNodes(watches));
-        forNodes.addAll(accounts.forNodes());
-        forNodes.add(sweeping(config));
-        forNodes.add(new DialoguesGrpcService(dialogues));
-        forNodes.add(new IndexesGrpcService(indexCopies, streaming));
-        var forOperators = new ArrayList<>(mail.forOperators());
-        forOperators.addAll(accounts.forOperators());
-        parts.addAll(accounts.parts());
-        parts.addAll(mail.parts());
-        parts.addAll(
-                List.of(
-                        config,
-                        peers,
-                        node.copy(),
-                        node.secrets(),
-                        expiry,
-                        dialogues,
-                        watches,
-                        workload,
-                        clock,
-                        random,
-                        meters,
-                        threads.calls()));
-        searchAdministration =
-                nodes ->
-                        new SearchAdministrationGrpcService(
-                                accounts.accounts(), owners, nodes, streaming);
-        services = new GuardedServices(forNodes, forOperators, checks(node, workload), meters);
+            NodeEnvironment node) {
+        this.config = config;
+        this.node = node;
+        Store store = outside.map(OutsideContents::store).orElse(rows);
+        ContentDeleter deleter = new DeleteContents(store.messages(), store.blobs());
+        var files =
+                new IndexFiles(
+                        new FileChunks(store.blobs(), threads()),
+                        outside.map(OutsideContents::files));
+        var indexCopies =
+                new IndexCopies(store.indexManifests(), files, node.clock(), node.random());
+
+        copy = StoreCopy.of(store, node.clock());
+        quotas = new StandardQuotas(store.accounts().registry(), node.clock());
+        owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
+        hooks.onSweep(owners::sweep);
+        watches = new Watches(owners, node.workload().inBackground(threads()), node.meters());
+        dialogues = DialogueFollowers.of(new DialogueRules(node.clock()));
+        unfollowPeers = node.peers().follow(dialogues.rules());
+        accounts = newAccounts(store, identities, indexCopies);
+        mail = MailParts.of(node, store, accounts, owners, textSearch, indexCopies);
+
+        var all =
+                new ArrayList<>(mail.services(node, config, accounts.accounts().groups(), watches));
+        all.addAll(accounts.forNodes());
+        all.add(
+                new SweepingGrpcService(
+                        hooks::sweep,
+                        hooks::resume,
+                        config.sweptPerSecond() > 0,
+                        outside.isPresent()));
+        all.add(new DialoguesGrpcService(dialogues));
+        services = new GuardedServices(all, checks(), node.meters());
+        startRounds();
     }
 
-    private List<ServerInterceptor> checks(NodeEnvironment node, Workload workload) {
+    private List<ServerInterceptor> checks() {
         return List.of(
-                new WorkInterceptor(workload),
+                new WorkInterceptor(node.workload()),
                 new MisroutedCalls(node.peers(), node.meters()),
                 new OriginInterceptor(accounts.grants()),
                 new GrantCheck(accounts.grants(), node.clock(), node.meters()));
     }
 
-    private AccountOwners owners(NodeEnvironment node, OwnerMetrics metrics) {
-        Store store = node.store();
-        MailboxServiceConfig config = node.config();
-        var all =
-                new AccountOwners(
-                        new OwnerEnvironment(
-                                        store.accountLog(),
-                                        store.snapshots(),
-                                        store.retentions(),
-                                        node.deleter(),
-                                        node.clock(),
-                                        node.random(),
-                                        time -> LockSupport.parkNanos(time.toNanos()),
-                                        threads.calls(),
-                                        metrics,
-                                        config.retention(),
-                                        LogBounds.STANDARD,
-                                        config.standardQuota())
-                                .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
-                                .with((account, entries) ->
-                                        receivers.beforeCommit(account, entries)),
-                        config.accountHeap());
-        new StoreStart(store, all, node.copy(), threads.calls(), node.clock(), node.random()).run();
-        return all;
+    private AccountOwners newOwners(Store store, ContentDeleter deleter) {
+        var environment =
+                new OwnerEnvironment(
+                        store.accountLog(),
+                        store.snapshots(),
+                        store.retentions(),
+                        deleter,
+                        node.clock(),
+                        node.random(),
+                        time -> LockSupport.parkNanos(time.toNanos()),
+                        threads(),
+                        new OwnerMetrics(node.meters(), node.tracer()),
+                        config.retention(),
+                        LogBounds.STANDARD,
+                        config.standardQuota());
+        return new AccountOwners(
+                environment
+                        .withQuotas(it -> config.standardQuota().with(quotas.of(it)))
+                        .with(hooks::beforeCommit),
+                config.accountHeap());
     }
 
-    private AccountService accounts(
-            NodeEnvironment node, IdentitySources identities, IndexCopies indexCopies) {
-        Store store = node.store();
+    private AccountService newAccounts(
+            Store store, IdentitySources identities, IndexCopies indexCopies) {
         var service =
                 new AccountService(
-                        node.config().accounts(),
+                        config.accounts(),
                         store.accounts(),
                         identities,
                         new AccountLogLifecycle(
-                                store.accountLog(), owners, indexCopies::forget, threads.calls()),
+                                store.accountLog(), owners, indexCopies::forget, threads()),
                         new AccountEnvironment(
                                 watches.sessions(),
                                 node.peers().throttles(),
                                 quotas,
-                                threads.calls(),
-                                new Streaming(threads.calls()),
+                                threads(),
+                                node.streaming(),
                                 node.clock(),
                                 node.random(),
                                 node.meters()));
@@ -231,62 +190,83 @@ public final class MailboxService implements AutoCloseable {
         return service;
     }
 
-    private void followOtherNodes(Peers peers) {
-        var announcements = Announcements.begin(owners, peers, threads.calls());
-        peers.onMove(watches::nodesChanged);
-        threads.every(Duration.ofSeconds(1), watches::tick);
-        threads.every(Duration.ofSeconds(1), announcements::tick);
-    }
-
-    private Feeds startReceivers(EventEnvironment node) {
-        var feeds = new Feeds(node);
-        parts.addAll(List.of(feeds, new Receivers(node, feeds)));
-        receivers = learning.map(it -> it.and(feeds)).orElse(feeds);
-        learning.ifPresent(it ->
-                it.start(owners, node.copy(), node.threads(), node.background(), node.pause()));
-        return feeds;
-    }
-
-    private void resume(AccountId account, int receiver) {
-        if (receiver == LogPositions.Receiver.SPAM_FILTER.number()) {
-            learning.ifPresent(it -> it.resume(account));
-        } else {
-            events.resume(account, receiver);
+    private void startRounds() {
+        Rounds rounds = node.rounds();
+        var announcements = Announcements.begin(owners, node.peers(), threads());
+        node.peers().onMove(watches::nodesChanged);
+        rounds.start(Round.every(TICK, "watches", _ -> watches.tick()).firstAfter(TICK).urgent());
+        rounds.start(
+                Round.every(TICK, "announcements", _ -> announcements.tick())
+                        .firstAfter(TICK)
+                        .urgent());
+        for (AccountService.Periodic it : accounts.periodicWork()) {
+            rounds.start(
+                    Round.every(it.period(), it.name(), _ -> it.work().run())
+                            .firstAfter(it.first()));
         }
     }
 
-    private SweepingGrpcService sweeping(MailboxServiceConfig config) {
-        return new SweepingGrpcService(
-                this::sweep, this::resume, config.sweptPerSecond() > 0, objects.isPresent());
-    }
-
-    /** Deletes what is beyond the retention, and empties Trash and Junk. */
-    private boolean sweep(AccountId account) {
-        boolean isSwept = owners.sweep(account);
-        return expiry.expireIfDue(account) > 0 || isSwept;
-    }
-
-    private void startSweeping(NodeEnvironment node, IndexCopies indexCopies, Executor background) {
-        int perSecond = node.config().sweptPerSecond();
-        if (perSecond > 0) {
-            var rounds =
+    /**
+     * Begins to delete what is beyond the retention. To be called once, when all hooks are added.
+     */
+    public void startSweeping() {
+        if (config.sweptPerSecond() > 0) {
+            Store store = mail.store();
+            var removal =
+                    new AccountRemoval(
+                            store.retentions(),
+                            store.uidls(),
+                            store.expiries(),
+                            accounts.accounts().deletion(),
+                            owners,
+                            mail.indexCopies());
+            var sweeps =
                     new SweepRounds(
                             accounts.store().directory(),
-                            this::sweep,
-                            new AccountRemoval(
-                                    node.store().retentions(),
-                                    node.store().uidls(),
-                                    node.store().expiries(),
-                                    accounts.accounts().deletion(),
-                                    owners,
-                                    indexCopies),
+                            hooks::sweep,
+                            removal,
                             node.peers(),
                             node.clock(),
-                            time -> Step.pause(0, () -> threads.pause(time)),
-                            Duration.ofSeconds(1).dividedBy(perSecond),
+                            Duration.ofSeconds(1).dividedBy(config.sweptPerSecond()),
                             node.meters());
-            background.execute(rounds::run);
+            node.rounds().start(sweeps.round());
         }
+    }
+
+    public MailboxServiceConfig config() {
+        return config;
+    }
+
+    public NodeEnvironment node() {
+        return node;
+    }
+
+    public AccountService accounts() {
+        return accounts;
+    }
+
+    public MailParts mail() {
+        return mail;
+    }
+
+    public Watches watches() {
+        return watches;
+    }
+
+    public DialogueFollowers dialogues() {
+        return dialogues;
+    }
+
+    public CoreHooks hooks() {
+        return hooks;
+    }
+
+    public StoreCopy copy() {
+        return copy;
+    }
+
+    public StoredSecrets secrets() {
+        return new StoredSecrets(config.accounts().credentialKeys(), node.peers());
     }
 
     /** The gRPC services for front ends and the search service. */
@@ -295,27 +275,12 @@ public final class MailboxService implements AutoCloseable {
     }
 
     /**
-     * The services of {@link #services} and those for the operator's commands, protected by a
+     * The services of {@link #services} and these for the operator's commands, protected by a
      * token.
      */
-    public List<ServerServiceDefinition> administrationServices(AdministrationToken token) {
-        return services.forOperators(token, List.of());
-    }
-
-    /**
-     * As {@link #administrationServices(AdministrationToken)}, with the commands for search
-     * indexes.
-     *
-     * @param search the nodes of the search service
-     */
     public List<ServerServiceDefinition> administrationServices(
-            AdministrationToken token, Nodes search) {
-        return services.forOperators(token, List.of(searchAdministration.apply(search)));
-    }
-
-    /** The objects that operations work on. */
-    public List<Object> parts() {
-        return List.copyOf(parts);
+            AdministrationToken token, List<BindableService> commands) {
+        return services.forOperators(token, commands);
     }
 
     /** Gives a service that checks its callers itself the errors and metrics of the others. */
@@ -325,12 +290,12 @@ public final class MailboxService implements AutoCloseable {
 
     /** The accounts that other nodes take over from this one. To be called once. */
     public AccountsInUse accountsInUse() {
-        return new AccountsInUse(owners, threads.calls());
+        return new AccountsInUse(owners, threads());
     }
 
     /** The threads on which servers must run calls, as calls block. */
-    public Executor threads() {
-        return threads.calls();
+    public ExecutorService threads() {
+        return node.threads().calls();
     }
 
     /**
@@ -340,7 +305,6 @@ public final class MailboxService implements AutoCloseable {
     public void leave() {
         watches.leave();
         dialogues.leave();
-        events.leave();
     }
 
     /**
@@ -350,12 +314,9 @@ public final class MailboxService implements AutoCloseable {
     @Override
     public void close() {
         unfollowPeers.run();
-        threads.stopBackgroundWork();
-        learning.ifPresent(SpamLearning::close);
-        events.close();
-        objects.ifPresent(ObjectStorage::close);
+        node.threads().stopBackgroundWork();
         owners.close();
         accounts.close();
-        threads.close();
+        node.threads().close();
     }
 }

@@ -1,13 +1,9 @@
 package io.culver.mailbox;
 
 import io.culver.accounts.AccountsConfig;
-import io.culver.mailbox.expiry.ExpiryPeriods;
-import io.culver.mailbox.objects.access.ObjectsConfig;
-import io.culver.mailbox.spam.SpamFilter;
 import io.culver.model.DataSize;
 import io.culver.model.QuotaLimits;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The settings of the mailbox service.
@@ -18,9 +14,6 @@ import java.util.Optional;
  *     zero
  * @param scannedMessages messages that one search may scan if there is no index; none if zero
  * @param standardQuota of accounts without settings of their own
- * @param objects absent if old mail stays in the store
- * @param standardExpiry of accounts without settings of their own
- * @param spamFilter learns what users move; closed with the service
  */
 public record MailboxServiceConfig(
         AccountsConfig accounts,
@@ -28,10 +21,7 @@ public record MailboxServiceConfig(
         Duration retention,
         int sweptPerSecond,
         int scannedMessages,
-        QuotaLimits standardQuota,
-        Optional<ObjectsConfig> objects,
-        ExpiryPeriods standardExpiry,
-        Optional<SpamFilter> spamFilter) {
+        QuotaLimits standardQuota) {
     /** The default retention. */
     public static final Duration RETENTION = Duration.ofDays(14);
 
@@ -56,26 +46,6 @@ public record MailboxServiceConfig(
             throw new IllegalArgumentException(
                     "accounts swept per second must be 0 to " + MOST_SWEPT_PER_SECOND);
         }
-    }
-
-    /** The settings of a service without a bucket, a spam filter and a standard expiry. */
-    public MailboxServiceConfig(
-            AccountsConfig accounts,
-            DataSize accountHeap,
-            Duration retention,
-            int sweptPerSecond,
-            int scannedMessages,
-            QuotaLimits standardQuota) {
-        this(
-                accounts,
-                accountHeap,
-                retention,
-                sweptPerSecond,
-                scannedMessages,
-                standardQuota,
-                Optional.empty(),
-                ExpiryPeriods.NEVER,
-                Optional.empty());
     }
 
     /** A share of this process's heap, for {@code accountHeap}. */

@@ -1,131 +1,47 @@
 package io.culver.mailbox;
 
-import io.culver.accounts.AccountService;
-import io.culver.mailbox.contents.DamagedContents;
-import io.culver.mailbox.contents.DeleteContents;
-import io.culver.mailbox.contents.ReadContents;
-import io.culver.mailbox.event.EventEnvironment;
-import io.culver.mailbox.expiry.MailExpiry;
-import io.culver.mailbox.ingest.FileChunks;
-import io.culver.mailbox.objects.ObjectStorage;
-import io.culver.mailbox.objects.access.ObjectEnvironment;
-import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.ContentDeleter;
+import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.peer.Peers;
-import io.culver.mailbox.peer.StoreCopy;
-import io.culver.mailbox.peer.StoredSecrets;
-import io.culver.mailbox.search.IndexCopies;
-import io.culver.mailbox.search.IndexFiles;
-import io.culver.mailbox.spam.SpamLearning;
-import io.culver.mailbox.store.Store;
+import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.work.Workload;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.opentelemetry.api.trace.Tracer;
 import java.time.Clock;
-import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 
 /**
- * What all parts of a mailbox node are built from.
+ * What the core and the topics of a mailbox node run in.
  *
- * @param store also reads what is in the bucket
- * @param objects absent without a bucket
- * @param damages reports damaged messages
+ * @param peers the other nodes, which are notified of changes to accounts that belong to them
+ * @param random for ids, salts and keys; must be cryptographically secure
  */
-record NodeEnvironment(
-        MailboxServiceConfig config,
-        Store store,
-        Optional<ObjectStorage> objects,
-        DamagedContents damages,
+public record NodeEnvironment(
         Peers peers,
-        StoreCopy copy,
         NodeThreads threads,
+        Workload workload,
         Clock clock,
         RandomGenerator random,
-        MeterRegistry meters) {
-    /** Fails if the store needs a bucket, and none is configured. */
-    static NodeEnvironment of(
-            MailboxServiceConfig config,
-            Store store,
-            Peers peers,
-            NodeThreads threads,
-            Clock clock,
-            RandomGenerator random,
-            MeterRegistry meters) {
-        Optional<ObjectStorage> objects =
-                config.objects()
-                        .map(it ->
-                                new ObjectStorage(
-                                        ObjectEnvironment.of(
-                                                it,
-                                                store,
-                                                clock,
-                                                random,
-                                                threads::pause,
-                                                threads.calls(),
-                                                meters)));
-        if (objects.isEmpty()) {
-            ObjectStorage.requireNoneNeeded(store, random);
-        }
+        MeterRegistry meters,
+        Tracer tracer) {
+    /** With new threads, which {@link MailboxService#close} ends. */
+    public static NodeEnvironment of(
+            Peers peers, Clock clock, RandomGenerator random, MeterRegistry meters, Tracer tracer) {
+        var workload = new Workload(Runtime.getRuntime().availableProcessors(), meters);
         return new NodeEnvironment(
-                config,
-                objects.map(ObjectStorage::store).orElse(store),
-                objects,
-                new DamagedContents(meters),
-                peers,
-                StoreCopy.of(store, clock),
-                threads,
-                clock,
-                random,
-                meters);
+                peers, new NodeThreads(), workload, clock, random, meters, tracer);
     }
 
-    StoredSecrets secrets() {
-        return new StoredSecrets(config.accounts().credentialKeys(), peers);
+    /** Runs a task on the calling thread, after the commands that wait. */
+    public Executor background() {
+        return workload.inBackground(Runnable::run);
     }
 
-    ContentDeleter deleter() {
-        ContentDeleter rows = new DeleteContents(store.messages(), store.blobs());
-        return objects.map(it -> it.deleting(rows)).orElse(rows);
+    public Rounds rounds() {
+        return new Rounds(background(), peers, threads::pause, meters);
     }
 
-    /** Absent without a spam filter. */
-    Optional<SpamLearning> spamLearning() {
-        var contents = new ReadContents(store, threads.calls(), damages);
-        return config.spamFilter()
-                .map(it ->
-                        new SpamLearning(
-                                it, store.positions(), contents, peers, clock, random, meters));
-    }
-
-    EventEnvironment events(AccountOwners owners, AccountService accounts, Workload workload) {
-        return new EventEnvironment(
-                owners,
-                store.messages(),
-                store.positions(),
-                accounts.store().registry(),
-                secrets(),
-                accounts.names(),
-                accounts.loginHistory(),
-                peers,
-                copy,
-                threads.calls(),
-                workload.inBackground(Runnable::run),
-                threads::pause,
-                clock,
-                random,
-                meters);
-    }
-
-    MailExpiry expiry(AccountOwners owners) {
-        return new MailExpiry(
-                owners, store.expiries(), config.standardExpiry(), clock, random, meters);
-    }
-
-    IndexCopies indexCopies() {
-        var files =
-                new IndexFiles(
-                        new FileChunks(store.blobs(), threads.calls()),
-                        objects.map(ObjectStorage::files));
-        return new IndexCopies(store.indexManifests(), files, clock, random);
+    public Streaming streaming() {
+        return new Streaming(threads.calls());
     }
 }

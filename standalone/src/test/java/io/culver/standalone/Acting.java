@@ -8,29 +8,31 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.operations.access.Access;
-import io.culver.operations.access.AddAdministrator;
-import io.culver.operations.access.Callers;
-import io.culver.operations.access.LogIn;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.OperationType;
-import io.culver.operations.api.RecordJson;
-import io.culver.operations.api.Services;
-import io.culver.operations.api.TextForms;
+import io.culver.node.MailboxNode;
+import io.culver.node.access.Access;
+import io.culver.node.access.AddAdministrator;
+import io.culver.node.access.LogIn;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.RecordJson;
+import io.culver.node.api.TextForms;
 import io.culver.standalone.server.CulverServer;
 import java.util.List;
 import java.util.Optional;
 
 /** Runs operations of a server as one caller, with the checks of {@link Access}. */
 final class Acting {
-    private final Services on;
+    private final MailboxNode node;
+    private final Caller caller;
 
-    private Acting(Services on) {
-        this.on = on;
+    private Acting(MailboxNode node, Caller caller) {
+        this.node = node;
+        this.caller = caller;
     }
 
     static Acting asOperator(CulverServer server) {
-        return new Acting(server.operations().orElseThrow());
+        return new Acting(server.node().orElseThrow(), Caller.OPERATOR);
     }
 
     /** The user of an account of {@link Commands#addAccount}, logged in to the console. */
@@ -56,28 +58,28 @@ final class Acting {
     }
 
     private Acting by(Secret token) {
-        return new Acting(on.as(on.get(Callers.class).byToken(TextForms.format(token))));
+        return new Acting(node, node.access().callers().byToken(TextForms.format(token)));
     }
 
     /** Adds an account with the password of {@link Commands}. */
     LoginName addAccount(String name) {
         var login = new LoginName(name);
-        var _ = on.accounts().add(login, Secret.of(Commands.PASSWORD));
+        var _ = node.core().accounts().accounts().add(login, Secret.of(Commands.PASSWORD));
         return login;
     }
 
-    String json(Operation<?> operation) {
-        Access access = on.get(Access.class);
-        access.check(operation, on);
-        return access.shown(operation, operation.run(on), on);
+    String json(Operation<?, ?> operation) {
+        Access access = node.access().access();
+        access.check(operation, caller);
+        return access.shown(operation, node.dispatcher().run(operation, caller), caller);
     }
 
-    <R extends Record> R run(Operation<R> operation) {
+    <R extends Record> R run(Operation<?, R> operation) {
         return RecordJson.readResult(OperationType.resultOf(operation), json(operation));
     }
 
     /** Returns the text of the refusal. */
-    String refused(MailError error, Operation<?> operation) {
+    String refused(MailError error, Operation<?, ?> operation) {
         MailException refusal = assertThrows(MailException.class, () -> json(operation));
         assertEquals(error, refusal.error(), refusal.getMessage());
         return String.valueOf(refusal.getMessage());

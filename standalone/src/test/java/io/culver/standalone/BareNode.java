@@ -1,6 +1,7 @@
 package io.culver.standalone;
 
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.directory.Accounts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.grpc.SearchServiceClient;
@@ -8,16 +9,18 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.DataSize;
 import io.culver.model.DomainName;
 import io.culver.model.QuotaLimits;
-import io.culver.operations.access.AccessTopic;
-import io.culver.operations.api.Caller;
-import io.culver.operations.api.Parts;
-import io.culver.operations.api.Right;
-import io.culver.operations.api.Services;
+import io.culver.node.MailboxNode;
+import io.culver.node.NodeSettings;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Right;
+import io.culver.node.api.Surroundings;
 import io.culver.proto.routing.Nodes;
 import io.grpc.ManagedChannel;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.Random;
@@ -27,7 +30,7 @@ import java.util.Set;
 final class BareNode implements AutoCloseable {
     private final ManagedChannel noSearch = InProcessChannelBuilder.forName("no search").build();
     private final MailboxService service;
-    private final Services operator;
+    private final MailboxNode node;
 
     BareNode(Store store) {
         service =
@@ -45,31 +48,44 @@ final class BareNode implements AutoCloseable {
                         new Random(),
                         new SimpleMeterRegistry(),
                         OpenTelemetry.noop().getTracer("test"));
-        var parts = new Parts(service.parts());
-        new AccessTopic().addTo(parts);
-        operator = new Services(parts, Caller.OPERATOR);
+        node =
+                new MailboxNode(
+                        service,
+                        NodeSettings.STANDARD,
+                        new Surroundings(
+                                Path.of("target", "bare-node"),
+                                () -> noSearch,
+                                Nodes.one(noSearch),
+                                Optional.empty()));
     }
 
-    Services operator() {
-        return operator;
+    Accounts accounts() {
+        return service.accounts().accounts();
     }
 
-    Services administratorOf(DomainName... domains) {
+    MailboxService core() {
+        return service;
+    }
+
+    <R extends Record> R run(Operation<?, R> operation, Caller caller) {
+        return node.dispatcher().run(operation, caller);
+    }
+
+    static Caller administratorOf(DomainName... domains) {
         Set<Right> rights = Set.of(Right.TOKEN, Right.LOOKUP, Right.ACCOUNTS);
-        return operator.as(
-                new Caller(
-                        "test",
-                        Optional.empty(),
-                        Optional.empty(),
-                        rights,
-                        Set.of(domains),
-                        false,
-                        Optional.empty()));
+        return new Caller(
+                "test",
+                Optional.empty(),
+                Optional.empty(),
+                rights,
+                Set.of(domains),
+                false,
+                Optional.empty());
     }
 
     @Override
     public void close() {
-        service.close();
+        node.close();
         noSearch.shutdownNow();
     }
 }

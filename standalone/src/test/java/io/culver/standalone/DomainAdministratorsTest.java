@@ -8,7 +8,6 @@ import io.culver.accounts.domain.DomainSettings;
 import io.culver.accounts.domains.HostedDomains;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
-import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
@@ -16,12 +15,12 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.operations.account.QuotaAmount;
-import io.culver.operations.api.Services;
-import io.culver.operations.domain.ChangeDomain;
-import io.culver.operations.domain.Domain;
-import io.culver.operations.domain.ListDomains;
-import io.culver.operations.listing.FindAccounts;
+import io.culver.node.account.QuotaAmount;
+import io.culver.node.api.Caller;
+import io.culver.node.domain.ChangeDomain;
+import io.culver.node.domain.Domain;
+import io.culver.node.domain.ListDomains;
+import io.culver.node.listing.FindAccounts;
 import io.culver.testkit.Eventually;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +39,11 @@ class DomainAdministratorsTest {
 
     private final Store store = MemoryStore.open();
     private final BareNode node = new BareNode(store);
-    private final Services on = node.administratorOf(OWN);
+    private final Caller on = BareNode.administratorOf(OWN);
 
     @BeforeEach
     void addDomains() {
-        HostedDomains domains = on.get(HostedDomains.class);
+        HostedDomains domains = node.core().accounts().domains();
         domains.add(
                 OWN,
                 new DomainSettings(
@@ -53,7 +52,7 @@ class DomainAdministratorsTest {
                         Optional.empty(),
                         Optional.of(2048L)));
         domains.add(new DomainName("foreign.example"), DomainSettings.NONE);
-        var _ = on.accounts().findOrAdd(ADA);
+        var _ = node.accounts().findOrAdd(ADA);
     }
 
     @AfterEach
@@ -75,7 +74,7 @@ class DomainAdministratorsTest {
 
     @Test
     void changeItWithinItsLimits() {
-        Domain changed = change("2K", Optional.empty()).run(on);
+        Domain changed = node.run(change("2K", Optional.empty()), on);
         assertEquals(Optional.of(2048L), changed.allottedStorage());
         assertEquals(Optional.of("Own"), changed.displayName());
         Map.of(
@@ -88,45 +87,48 @@ class DomainAdministratorsTest {
                 .forEach((change, error) ->
                         assertEquals(
                                 error,
-                                assertThrows(MailException.class, () -> change.run(on)).error()));
+                                assertThrows(MailException.class, () -> node.run(change, on))
+                                        .error()));
         assertEquals(
                 List.of(changed),
-                new ListDomains(Optional.empty(), Optional.empty()).run(on).domains());
+                node.run(new ListDomains(Optional.empty(), Optional.empty()), on).domains());
     }
 
     @Test
     void findNoNameOfAnotherDomain() {
-        on.accounts().names().addAlias(ADA, new LoginName("secret@foreign.example"));
-        var _ = on.accounts().findOrAdd(new LoginName("eve@foreign.example"));
-        on.accounts()
+        node.accounts().names().addAlias(ADA, new LoginName("secret@foreign.example"));
+        var _ = node.accounts().findOrAdd(new LoginName("eve@foreign.example"));
+        node.accounts()
                 .names()
                 .addAlias(new LoginName("eve@foreign.example"), new LoginName("guest@own.example"));
         for (String text : List.of("secret", "secret@foreign.example", "foreign", "guest")) {
             var find = new FindAccounts(text, Optional.empty(), Optional.empty(), Optional.empty());
-            assertEquals(List.of(), find.run(on).accounts(), text);
-            assertFalse(find.run(node.operator()).accounts().isEmpty(), text);
+            assertEquals(List.of(), node.run(find, on).accounts(), text);
+            assertFalse(node.run(find, Caller.OPERATOR).accounts().isEmpty(), text);
         }
     }
 
     @Test
     void anotherNodeKeepsTheLimitAtOnceAndGetsTheQuotaByItself() {
         try (var other = new BareNode(store)) {
-            Services there = other.operator();
-            AccountId ada = there.accounts().find(ADA);
+
+            AccountId ada = other.accounts().find(ADA);
             Supplier<Optional<Long>> quota =
                     () ->
-                            there.get(MailSettings.class)
+                            other.core()
+                                    .mail()
+                                    .settings()
                                     .quota(ada)
                                     .limits()
                                     .of(QuotaResource.STORAGE);
             assertEquals(Optional.of(1024L), quota.get());
-            var _ = change("2K", Optional.empty()).run(on);
+            var _ = node.run(change("2K", Optional.empty()), on);
             assertEquals(
                     MailError.LIMIT,
                     assertThrows(
                                     MailException.class,
                                     () ->
-                                            there.accounts()
+                                            other.accounts()
                                                     .findOrAdd(new LoginName("bob@own.example")))
                             .error());
             Eventually.eventually(() -> quota.get().equals(Optional.of(2048L)));

@@ -11,9 +11,9 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.operations.api.Pages;
-import io.culver.operations.api.Services;
-import io.culver.operations.listing.ListAccounts;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Pages;
+import io.culver.node.listing.ListAccounts;
 import io.culver.storage.StoreLayout;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.testkit.cassandra.CassandraNode;
@@ -47,13 +47,13 @@ class DomainsOnCassandraIT {
                 Store two = open();
                 var first = new BareNode(one);
                 var second = new BareNode(two)) {
-            List<Services> nodes = List.of(first.operator(), second.operator());
+            List<BareNode> nodes = List.of(first, second);
             IntStream.range(0, 5)
                     .forEach(i ->
                             assertTrue(
-                                    add(first.operator(), "old" + i + "@a.example")
-                                            && add(first.operator(), i + "@b.example")));
-            HostedDomains domains = first.operator().get(HostedDomains.class);
+                                    add(first, "old" + i + "@a.example")
+                                            && add(first, i + "@b.example")));
+            HostedDomains domains = first.core().accounts().domains();
             domains.add(
                     DOMAIN, new DomainSettings("", Map.of(), Optional.of(20L), Optional.empty()));
 
@@ -68,18 +68,18 @@ class DomainsOnCassandraIT {
             assertEquals(15, added);
             assertEquals(20, domains.find(DOMAIN).orElseThrow().tally().accounts());
 
-            List<String> all = list(second.operator());
+            List<String> all = list(second, Caller.OPERATOR);
             assertEquals(25, all.size());
             assertEquals(
                     all.stream().filter(it -> it.endsWith("@a.example")).sorted().toList(),
-                    list(second.administratorOf(DOMAIN)));
+                    list(second, BareNode.administratorOf(DOMAIN)));
             assertEquals(
                     List.of(true),
                     one.layout().get().nodes().stream().map(StoreLayout.Node::isUp).toList());
         }
     }
 
-    private static boolean add(Services on, String login) {
+    private static boolean add(BareNode on, String login) {
         try {
             var _ = on.accounts().findOrAdd(new LoginName(login));
             return true;
@@ -89,7 +89,7 @@ class DomainsOnCassandraIT {
         }
     }
 
-    private static List<String> list(Services on) {
+    private static List<String> list(BareNode on, Caller caller) {
         var list =
                 new ListAccounts(
                         Optional.empty(),
@@ -101,7 +101,7 @@ class DomainsOnCassandraIT {
                         true,
                         Optional.empty(),
                         Optional.of(7));
-        return Pages.joined(list, it -> it.run(on)).accounts().stream()
+        return Pages.joined(list, it -> on.run(it, caller)).accounts().stream()
                 .map(it -> it.account().value())
                 .toList();
     }

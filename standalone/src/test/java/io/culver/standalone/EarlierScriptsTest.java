@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.culver.model.LoginName;
-import io.culver.operations.account.ShowAccount;
-import io.culver.operations.api.Paged;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.login.ListSessions;
-import io.culver.operations.login.StreamSessions;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.api.Paged;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.login.ListSessions;
+import io.culver.node.login.StreamSessions;
 import io.culver.proto.mailbox.v1.OperationsGrpc;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.standalone.administration.AdministrationClient;

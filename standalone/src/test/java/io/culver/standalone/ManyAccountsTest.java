@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domains.HostedDomains;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
@@ -22,13 +21,13 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.Paged;
-import io.culver.operations.api.Pages;
-import io.culver.operations.api.Services;
-import io.culver.operations.listing.FindAccounts;
-import io.culver.operations.listing.ListAccounts;
-import io.culver.operations.listing.ListingLimits;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Pages;
+import io.culver.node.listing.FindAccounts;
+import io.culver.node.listing.ListAccounts;
+import io.culver.node.listing.ListingLimits;
 import io.culver.storage.embedded.EmbeddedConfig;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ class ManyAccountsTest {
 
     private Store store;
     private BareNode node;
-    private Services operator;
+    private final Caller operator = Caller.OPERATOR;
 
     int accounts() {
         return 12_000;
@@ -80,7 +79,7 @@ class ManyAccountsTest {
                                         256, i -> store.accounts().directory().add(entry(i))))
                         .allMatch(it -> it));
         node = new BareNode(counting(store));
-        operator = node.operator();
+
         assertReadsTheDirectoryUntilThereIsAnIndex();
     }
 
@@ -153,13 +152,13 @@ class ManyAccountsTest {
     }
 
     /** All pages, each of which may read about this many rows: the node also checks quotas. */
-    private <R extends Record> List<R> pages(Operation<R> first, Services on, int mostReads) {
+    private <R extends Record> List<R> pages(Operation<?, R> first, Caller on, int mostReads) {
         List<R> pages = new ArrayList<>();
         Pages.forEach(
                 first,
                 operation -> {
                     reads.set(0);
-                    R page = operation.run(on);
+                    R page = node.run(operation, on);
                     assertTrue(reads.get() <= mostReads + 10, () -> reads + " reads");
                     return page;
                 },
@@ -207,11 +206,11 @@ class ManyAccountsTest {
     /** Before all tests, as the index is built only once: here by an administrator's first list. */
     private void assertReadsTheDirectoryUntilThereIsAnIndex() {
         assertEquals(in(SMALL), names(pages(ListAccounts.of(Optional.of(SMALL)), operator, SCAN)));
-        assertFalse(operator.get(HostedDomains.class).index().isComplete());
+        assertFalse(node.core().accounts().domains().index().isComplete());
         List<ListAccounts.Page> pages =
                 pages(
                         ListAccounts.of(Optional.empty()),
-                        node.administratorOf(SMALL),
+                        BareNode.administratorOf(SMALL),
                         3 * DomainLimits.INDEXED_AT_ONCE);
         assertEquals(in(SMALL), names(pages));
         pages.forEach(it -> assertEquals("small.example ", it.next().orElse("small.example ")));
@@ -239,13 +238,14 @@ class ManyAccountsTest {
     void aPageOfALargeDomainReadsFewMoreRowsThanItHas() {
         reads.set(0);
         ListAccounts.Page page =
-                list(
+                node.run(
+                        list(
                                 Optional.of(new DomainName("large.example")),
                                 false,
                                 false,
                                 Optional.empty(),
-                                1000)
-                        .run(operator);
+                                1000),
+                        operator);
         assertEquals(in(new DomainName("large.example")).subList(0, 1000), names(List.of(page)));
         assertTrue(reads.get() < 4_100, reads::toString);
     }
@@ -255,7 +255,9 @@ class ManyAccountsTest {
         reads.set(0);
         assertEquals(
                 SMALL_ACCOUNTS,
-                operator.get(HostedDomains.class)
+                node.core()
+                        .accounts()
+                        .domains()
                         .add(SMALL, DomainSettings.NONE)
                         .tally()
                         .accounts());
@@ -275,7 +277,7 @@ class ManyAccountsTest {
         }
         reads.set(0);
         ListAccounts.Page page =
-                list(Optional.empty(), false, true, Optional.empty(), 100).run(operator);
+                node.run(list(Optional.empty(), false, true, Optional.empty(), 100), operator);
         assertEquals(List.of(), page.accounts());
         assertEquals(
                 Optional.of(
@@ -288,7 +290,7 @@ class ManyAccountsTest {
 
     @Test
     void anAdministratorGetsOnlyNamesOfTheirDomains() {
-        Services on = node.administratorOf(SMALL, OTHER);
+        Caller on = BareNode.administratorOf(SMALL, OTHER);
         List<ListAccounts.Page> pages =
                 pages(list(Optional.empty(), false, false, Optional.empty(), 7), on, 200);
         assertEquals(Stream.concat(in(OTHER).stream(), in(SMALL).stream()).toList(), names(pages));
@@ -298,11 +300,11 @@ class ManyAccountsTest {
             ListAccounts list = list(Optional.empty(), false, false, Optional.of(cursor), 7);
             assertEquals(
                     MailError.INVALID,
-                    assertThrows(MailException.class, () -> list.run(on)).error());
+                    assertThrows(MailException.class, () -> node.run(list, on)).error());
         }
     }
 
-    private List<String> find(String text, Services on, int mostReads) {
+    private List<String> find(String text, Caller on, int mostReads) {
         return pages(
                         new FindAccounts(
                                 text, Optional.empty(), Optional.empty(), Optional.empty()),
@@ -323,10 +325,11 @@ class ManyAccountsTest {
                         last.value(), Optional.empty(), Optional.empty(), Optional.empty());
         assertEquals(
                 List.of(new FindAccounts.Match(last, last, true, false)),
-                whole.run(operator).accounts());
+                node.run(whole, operator).accounts());
         assertEquals(List.of(last.value()), find(last.value(), operator, SCAN));
         assertEquals(
-                List.of(ofSmall), find(ofSmall.substring(2, 12), node.administratorOf(SMALL), 200));
-        assertEquals(List.of(), find(last.value(), node.administratorOf(SMALL), 200));
+                List.of(ofSmall),
+                find(ofSmall.substring(2, 12), BareNode.administratorOf(SMALL), 200));
+        assertEquals(List.of(), find(last.value(), BareNode.administratorOf(SMALL), 200));
     }
 }

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.OneTimeCode;
-import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.LoginHistoryLimits;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -22,45 +22,44 @@ import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
-import io.culver.operations.account.Switch;
-import io.culver.operations.api.AccountOrSession;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.Pages;
-import io.culver.operations.api.Services;
-import io.culver.operations.api.TextForms;
-import io.culver.operations.login.AddAppPassword;
-import io.culver.operations.login.BeginSecondFactor;
-import io.culver.operations.login.ConfirmSecondFactor;
-import io.culver.operations.login.Device;
-import io.culver.operations.login.EndSessions;
-import io.culver.operations.login.ListHeldLogins;
-import io.culver.operations.login.ListLogins;
-import io.culver.operations.login.ListSessions;
-import io.culver.operations.login.ReleaseLogins;
-import io.culver.operations.login.RemoveSecondFactor;
-import io.culver.operations.login.RevokeAppPassword;
-import io.culver.operations.login.Seed;
-import io.culver.operations.login.SetSecondFactor;
-import io.culver.operations.login.ShowSecondFactor;
-import io.culver.operations.login.UserOrAddress;
-import io.culver.operations.mailbox.CreateMailbox;
-import io.culver.operations.mailbox.DeleteMailbox;
-import io.culver.operations.mailbox.Grantee;
-import io.culver.operations.mailbox.ListMailboxes;
-import io.culver.operations.mailbox.ListShares;
-import io.culver.operations.mailbox.RenameMailbox;
-import io.culver.operations.mailbox.RightLetters;
-import io.culver.operations.mailbox.SetMailboxUse;
-import io.culver.operations.mailbox.Share;
-import io.culver.operations.mailbox.ShareMailbox;
-import io.culver.operations.mailbox.ShowMailboxRights;
-import io.culver.operations.sieve.ActivateScript;
-import io.culver.operations.sieve.AddRule;
-import io.culver.operations.sieve.GetScript;
-import io.culver.operations.sieve.ListRules;
-import io.culver.operations.sieve.PutScript;
-import io.culver.operations.sieve.Rule;
-import io.culver.operations.sieve.ShowAbsence;
+import io.culver.node.account.Switch;
+import io.culver.node.api.AccountOrSession;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Pages;
+import io.culver.node.api.TextForms;
+import io.culver.node.login.AddAppPassword;
+import io.culver.node.login.BeginSecondFactor;
+import io.culver.node.login.ConfirmSecondFactor;
+import io.culver.node.login.Device;
+import io.culver.node.login.EndSessions;
+import io.culver.node.login.ListHeldLogins;
+import io.culver.node.login.ListLogins;
+import io.culver.node.login.ListSessions;
+import io.culver.node.login.ReleaseLogins;
+import io.culver.node.login.RemoveSecondFactor;
+import io.culver.node.login.RevokeAppPassword;
+import io.culver.node.login.Seed;
+import io.culver.node.login.SetSecondFactor;
+import io.culver.node.login.ShowSecondFactor;
+import io.culver.node.login.UserOrAddress;
+import io.culver.node.mailbox.CreateMailbox;
+import io.culver.node.mailbox.DeleteMailbox;
+import io.culver.node.mailbox.Grantee;
+import io.culver.node.mailbox.ListMailboxes;
+import io.culver.node.mailbox.ListShares;
+import io.culver.node.mailbox.RenameMailbox;
+import io.culver.node.mailbox.RightLetters;
+import io.culver.node.mailbox.SetMailboxUse;
+import io.culver.node.mailbox.Share;
+import io.culver.node.mailbox.ShareMailbox;
+import io.culver.node.mailbox.ShowMailboxRights;
+import io.culver.node.sieve.ActivateScript;
+import io.culver.node.sieve.AddRule;
+import io.culver.node.sieve.GetScript;
+import io.culver.node.sieve.ListRules;
+import io.culver.node.sieve.PutScript;
+import io.culver.node.sieve.Rule;
+import io.culver.node.sieve.ShowAbsence;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -195,7 +194,7 @@ class OwnAccountTest {
         assertTrue(logsIn(ada, Commands.PASSWORD));
 
         var name = new ScriptName("a");
-        Stream.<Operation<?>>of(
+        Stream.<Operation<?, ?>>of(
                         appPassword(),
                         new BeginSecondFactor(ada),
                         new SetSecondFactor(ada, Switch.ON, true),
@@ -254,14 +253,14 @@ class OwnAccountTest {
 
     @Test
     void loginsHaveAlarms() {
-        Services on = server.operations().orElseThrow();
-        var identity = new Identity(on.accounts().find(ada), ada, Identity.PASSWORD);
+        AccountService service = server.node().orElseThrow().core().accounts();
+        var identity = new Identity(service.accounts().find(ada), ada, Identity.PASSWORD);
         for (int i = 1; i <= LoginHistoryLimits.ALARMING_GUESSES; i++) {
             LoginRequest guess = loginFrom("192.0.2." + i);
             assertThrows(
                     MailException.class,
                     () ->
-                            on.get(LoginHistory.class)
+                            service.loginHistory()
                                     .record(
                                             guess,
                                             _ -> {
@@ -272,7 +271,7 @@ class OwnAccountTest {
             int count = i;
             eventually(() -> operator.run(new ListLogins(ada)).logins().size() == count);
         }
-        on.get(LoginHistory.class).record(loginFrom("198.51.100.1"), _ -> identity);
+        service.loginHistory().record(loginFrom("198.51.100.1"), _ -> identity);
 
         eventually(() -> !support.run(new ListLogins(ada)).alarms().isEmpty());
         ListLogins.Alarm alarm = support.run(new ListLogins(ada)).alarms().getFirst();

@@ -9,21 +9,21 @@ import io.culver.model.MailError;
 import io.culver.model.MailboxName;
 import io.culver.model.sieve.GlobalScripts;
 import io.culver.model.sieve.ScriptText;
-import io.culver.operations.account.Switch;
-import io.culver.operations.api.Operation;
-import io.culver.operations.mailbox.CreateMailbox;
-import io.culver.operations.sieve.AddRule;
-import io.culver.operations.sieve.CheckScript;
-import io.culver.operations.sieve.DeactivateScript;
-import io.culver.operations.sieve.DeleteScript;
-import io.culver.operations.sieve.ListRules;
-import io.culver.operations.sieve.PutGlobalScript;
-import io.culver.operations.sieve.PutScript;
-import io.culver.operations.sieve.RemoveRule;
-import io.culver.operations.sieve.Rule.Match;
-import io.culver.operations.sieve.Rule.Part;
-import io.culver.operations.sieve.SetAbsence;
-import io.culver.operations.sieve.ShowAbsence;
+import io.culver.node.account.Switch;
+import io.culver.node.api.Operation;
+import io.culver.node.mailbox.CreateMailbox;
+import io.culver.node.sieve.AddRule;
+import io.culver.node.sieve.CheckScript;
+import io.culver.node.sieve.DeactivateScript;
+import io.culver.node.sieve.DeleteScript;
+import io.culver.node.sieve.ListRules;
+import io.culver.node.sieve.PutGlobalScript;
+import io.culver.node.sieve.PutScript;
+import io.culver.node.sieve.RemoveRule;
+import io.culver.node.sieve.Rule.Match;
+import io.culver.node.sieve.Rule.Part;
+import io.culver.node.sieve.SetAbsence;
+import io.culver.node.sieve.ShowAbsence;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.SmtpSink;
@@ -261,7 +261,7 @@ class SimpleFiltersTest extends FilteredMailRig {
     @Test
     void namesWrongArguments() {
         Optional<Instant> soon = Optional.of(Instant.now().plusSeconds(3600));
-        Map<Operation<?>, String> wrong =
+        Map<Operation<?, ?>, String> wrong =
                 Map.of(
                         away(" "),
                         "text: the note needs",

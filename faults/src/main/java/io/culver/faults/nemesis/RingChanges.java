@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.StringJoiner;
 
 /**
- * Adds, replaces, repairs and removes Cassandra nodes by the steps of docs/operating/cassandra.md: F45 to
- * F48. Each step fails unless Cassandra reports its effect and changes were acknowledged meanwhile.
- * Mailbox nodes are restarted in between, so that their start meets the changing ring, and so that
- * their memory cannot hide what the store has lost.
+ * Adds, replaces, repairs and removes Cassandra nodes by the steps of docs/operating/cassandra.md:
+ * F45 to F48. Each step fails unless Cassandra reports its effect and changes were acknowledged
+ * meanwhile. Mailbox nodes are restarted in between, so that their start meets the changing ring,
+ * and so that their memory cannot hide what the store has lost.
  */
 final class RingChanges {
     static final String REPAIR = "repair --full -pr";

@@ -2,10 +2,10 @@ package io.culver.faults.nemesis;
 
 import io.culver.faults.storm.StormSetting;
 import io.culver.model.LoginName;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.objects.MoveObjects;
-import io.culver.operations.objects.ShowObjects;
-import io.culver.operations.upkeep.VerifyAccounts;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.objects.MoveObjects;
+import io.culver.node.objects.ShowObjects;
+import io.culver.node.upkeep.VerifyAccounts;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.bucket.ObjectFault;

@@ -97,6 +97,7 @@ final class StormHost implements AutoCloseable {
                         random,
                         meters,
                         TracerProvider.noop().get("test"));
+        mailboxService.startSweeping();
         var mailboxServer =
                 InProcessServerBuilder.forName(name + "mailbox")
                         .executor(mailboxService.threads())

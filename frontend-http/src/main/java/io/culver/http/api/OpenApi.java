@@ -1,8 +1,8 @@
 package io.culver.http.api;
 
-import io.culver.operations.api.Description;
-import io.culver.operations.api.OperationType;
-import io.culver.operations.api.TextForms;
+import io.culver.node.api.Description;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.TextForms;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.culver.http.api;
 
-import io.culver.operations.Operations;
-import io.culver.operations.api.Field;
-import io.culver.operations.api.OperationType;
-import io.culver.operations.api.StoredFile;
+import io.culver.node.Operations;
+import io.culver.node.api.Field;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.StoredFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

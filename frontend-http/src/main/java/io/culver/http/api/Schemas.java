@@ -1,9 +1,9 @@
 package io.culver.http.api;
 
-import io.culver.operations.api.Field;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.RawJson;
-import io.culver.operations.api.TextForms;
+import io.culver.node.api.Field;
+import io.culver.node.api.Operation;
+import io.culver.node.api.RawJson;
+import io.culver.node.api.TextForms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

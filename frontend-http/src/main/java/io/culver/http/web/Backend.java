@@ -1,6 +1,6 @@
 package io.culver.http.web;
 
-import io.culver.operations.grpc.OperationsClient;
+import io.culver.node.grpc.OperationsClient;
 import java.util.Optional;
 
 /** The way to the mailbox nodes. */

@@ -103,7 +103,7 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     private final ManagedChannel search;
     private final ManagedChannel mailbox;
     private final ManagedChannel administrationChannel;
-    private final MailboxNode node;
+    private final ServedNode node;
     private final String searchName;
     private final Path indexes;
     private final AdministrationToken token;
@@ -171,12 +171,12 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                         .intercept(new LostStarts())
                         .build();
         administrationChannel =
-                InProcessChannelBuilder.forName(MailboxNode.administrationName(name + "-mailbox"))
+                InProcessChannelBuilder.forName(ServedNode.administrationName(name + "-mailbox"))
                         .build();
         try {
             Path folder = Files.createTempDirectory(Path.of("target"), "culver");
             token = AdministrationToken.create(folder.resolve("token"), random);
-            node = patiently(() -> new MailboxNode(name + "-mailbox", search, token, meters));
+            node = patiently(() -> new ServedNode(name + "-mailbox", search, token, meters));
             indexes = folder.resolve("search");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -390,7 +390,7 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     }
 
     /** The mailbox service, for tests that cause faults in it. */
-    public MailboxNode node() {
+    public ServedNode node() {
         return node;
     }
 

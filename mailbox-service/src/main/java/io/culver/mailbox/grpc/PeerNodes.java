@@ -61,6 +61,7 @@ public final class PeerNodes implements Peers {
     }
 
     /** The name by which callers know this node; empty until it has reached itself. May block. */
+    @Override
     public Optional<String> ownName() {
         return ownNames.stream()
                 .findAny()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * Finds the account that a request concerns: its field {@code account_id}, or that of a message
  * which is defined inside the request, such as {@code AppendRequest.Start}.
  */
-final class RequestAccount {
+public final class RequestAccount {
     private static final Map<Descriptor, List<Place>> PLACES = new ConcurrentHashMap<>();
 
     private RequestAccount() {}
@@ -45,7 +45,7 @@ final class RequestAccount {
     }
 
     /** Whether requests of this type can concern an account. */
-    static boolean isIn(Descriptor type) {
+    public static boolean isIn(Descriptor type) {
         return !places(type).isEmpty();
     }
 

@@ -29,9 +29,9 @@ public interface LogReceiver {
      */
     Consumer<Bookmark> beforeCommit(AccountId account, List<Decided> entries);
 
-    /** This receiver and another one. */
-    default LogReceiver and(LogReceiver other) {
-        return (account, entries) ->
-                beforeCommit(account, entries).andThen(other.beforeCommit(account, entries));
-    }
+    /**
+     * Sends what the receiver with this number waits for, if it is one of this object's. Returns at
+     * once.
+     */
+    default void resume(AccountId account, int number) {}
 }

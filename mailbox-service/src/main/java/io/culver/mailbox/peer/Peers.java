@@ -72,6 +72,11 @@ public interface Peers {
      */
     record Node(String name, boolean answers, Optional<Version> version, boolean readsBucket) {}
 
+    /** The name by which the others know this node, if that is known. */
+    default Optional<String> ownName() {
+        return Optional.empty();
+    }
+
     /** The other nodes that are ready, by their names. Asks those that have not answered yet. */
     default List<Node> others() {
         return List.of();

@@ -1,30 +1,27 @@
 package io.culver.mailbox.receiver;
 
-import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.ReceiverLimits;
-import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lists the accounts that have a position, to find entries that no node has in memory: after a
  * crash, or a failure of the store. Nodes divide the slices as they do for sweeping.
  */
 final class PositionListing {
-    private static final Logger log = LoggerFactory.getLogger(PositionListing.class);
 
     private final StoredPositions positions;
     private final Peers peers;
     private final Consumer<AccountId> local;
     private final BooleanSupplier isCrowded;
     private final AtomicBoolean isRequested = new AtomicBoolean(true);
+    private Duration sinceListing = Duration.ZERO;
 
     /**
      * Lists nothing yet.
@@ -48,42 +45,19 @@ final class PositionListing {
         isRequested.set(true);
     }
 
-    /** Lists at once, and then from time to time, until {@code pause} throws. */
-    void run(Pause pause) {
-        Duration since = Duration.ZERO;
-        try {
-            while (true) {
-                if (!isCrowded.getAsBoolean()
-                        && (isRequested.getAndSet(false)
-                                || since.compareTo(ReceiverLimits.BETWEEN_LISTINGS) >= 0)) {
-                    since = Duration.ZERO;
-                    list(pause);
-                }
-                pause.forAbout(ReceiverLimits.LISTING_SOON);
-                since = since.plus(ReceiverLimits.LISTING_SOON);
-            }
-        } catch (CancellationException _) {
-            // The node is stopping.
-        }
+    /** Lists at once, and then from time to time. */
+    Round round() {
+        return Round.every(ReceiverLimits.LISTING_SOON, "positions", this::listIfDue);
     }
 
-    private void list(Pause pause) {
-        try {
-            for (DirectorySlice slice :
-                    positions.receiver().slices().stream()
-                            .filter(peers.sweepShare().slices())
-                            .toList()) {
-                pause.forAbout(Duration.ZERO); // ends the listing if the node is stopping
-                positions.forEach(slice, this::pass);
-            }
-        } catch (CancellationException end) {
-            throw end;
-        } catch (RuntimeException failure) {
-            request();
-            log.atWarn()
-                    .addKeyValue("receiver", positions.receiver().number())
-                    .setCause(failure)
-                    .log("Accounts that a receiver waits for could not be listed; retrying");
+    private void listIfDue(Pass pass) {
+        sinceListing = sinceListing.plus(ReceiverLimits.LISTING_SOON);
+        if (!isCrowded.getAsBoolean()
+                && (isRequested.getAndSet(false)
+                        || sinceListing.compareTo(ReceiverLimits.BETWEEN_LISTINGS) >= 0)) {
+            sinceListing = ReceiverLimits.BETWEEN_LISTINGS; // stays due if this listing fails
+            pass.forEachOwn(positions.receiver().slices(), it -> positions.forEach(it, this::pass));
+            sinceListing = Duration.ZERO;
         }
     }
 

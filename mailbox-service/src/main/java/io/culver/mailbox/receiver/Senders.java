@@ -5,6 +5,7 @@ import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -51,11 +52,12 @@ public final class Senders {
      * @param threads run each task on a thread of its own
      * @param pause throws {@link CancellationException} when sending ends
      */
-    public void start(Turns turns, StoreCopy copy, Executor threads, Pause pause) {
+    public void start(
+            AccountSender turns, StoreCopy copy, Executor threads, Rounds rounds, Pause pause) {
         for (int i = 0; i < count; i++) {
             threads.execute(() -> send(turns, copy, pause));
         }
-        threads.execute(() -> listing.run(pause));
+        rounds.start(listing.round().waitingBy(pause));
     }
 
     /** Serves an account after a commit of this node. Returns at once. */
@@ -84,7 +86,7 @@ public final class Senders {
         return waiting.size();
     }
 
-    private void send(Turns turns, StoreCopy copy, Pause pause) {
+    private void send(AccountSender turns, StoreCopy copy, Pause pause) {
         try {
             copy.awaitOriginal(pause::forAbout);
             for (var next = waiting.take(); next.isPresent(); next = waiting.take()) {
@@ -98,22 +100,22 @@ public final class Senders {
     }
 
     /** Returns whether the account needs another turn. */
-    private boolean serve(WaitingAccount account, Turns turns, Pause pause) {
+    private boolean serve(WaitingAccount account, AccountSender turns, Pause pause) {
         try {
             if (!account.takeRequest() && peers.belongsElsewhere(account.account())) {
                 listing.pass(account.account());
                 return false;
             }
-            Turns.Result result =
+            AccountSender.Result result =
                     positions
                             .find(account.account())
                             .map(row -> take(account, row, turns))
-                            .orElse(Turns.Result.DONE);
+                            .orElse(AccountSender.Result.DONE);
             account.storeWorked();
-            if (result == Turns.Result.RECEIVER_FAILED) {
+            if (result == AccountSender.Result.RECEIVER_FAILED) {
                 turns.awaitRetry(pause);
             }
-            return result != Turns.Result.DONE;
+            return result != AccountSender.Result.DONE;
         } catch (CancellationException end) {
             throw end;
         } catch (RuntimeException failure) {
@@ -130,7 +132,7 @@ public final class Senders {
         }
     }
 
-    private Turns.Result take(WaitingAccount account, Stored row, Turns turns) {
+    private AccountSender.Result take(WaitingAccount account, Stored row, AccountSender turns) {
         try {
             return turns.take(account, row);
         } catch (MailException failure) {
@@ -138,7 +140,7 @@ public final class Senders {
                 throw failure;
             }
             positions.forget(account.account(), row);
-            return Turns.Result.DONE;
+            return AccountSender.Result.DONE;
         }
     }
 

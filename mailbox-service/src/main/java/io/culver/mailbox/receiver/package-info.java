@@ -4,8 +4,8 @@
  *
  * <p>Before a commit that a receiver wants, {@code StoredPositions} makes sure that the account has
  * a row with the receiver's position. Afterwards the account joins the {@code WaitingAccounts},
- * from which a few {@code Senders} take it for its {@code Turns}. The row is deleted at the end of
- * the log. {@code PositionListing} finds rows that a crash has left.
+ * from which a few {@code Senders} take it for its {@code AccountSender}. The row is deleted at the
+ * end of the log. {@code PositionListing} finds rows that a crash has left.
  */
 @NullMarked
 package io.culver.mailbox.receiver;

@@ -8,6 +8,8 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -42,7 +44,7 @@ public final class SweepRounds {
     private final AccountRemoval removals;
     private final Peers peers;
     private final Clock clock;
-    private final Pause pause;
+
     private final Duration interval;
     private final Counter checked;
     private final Counter failures;
@@ -60,11 +62,15 @@ public final class SweepRounds {
 
     private Progress progress = new Progress();
 
+    /** The step that the next pass takes; absent before the first pass. */
+    private Optional<Long> next = Optional.empty();
+
+    private long taken;
+
     /**
      * Creates the task without starting it.
      *
      * @param sweeper sweeps an account of this node, and returns whether anything was due
-     * @param pause throws {@link CancellationException} when the node stops
      * @param interval between two accounts
      */
     public SweepRounds(
@@ -73,7 +79,6 @@ public final class SweepRounds {
             AccountRemoval removals,
             Peers peers,
             Clock clock,
-            Pause pause,
             Duration interval,
             MeterRegistry meters) {
         this.directory = directory;
@@ -81,7 +86,7 @@ public final class SweepRounds {
         this.removals = removals;
         this.peers = peers;
         this.clock = clock;
-        this.pause = pause;
+
         this.interval = interval;
         this.meters = meters;
         checked =
@@ -95,23 +100,28 @@ public final class SweepRounds {
                         .register(meters);
     }
 
-    /** Sweeps until {@code pause} throws, as the node is stopping. */
-    public void run() {
-        try {
-            pause.forAbout(RetentionLimits.SWEEP_START);
-            long step = stepNow();
-            for (long done = 1; ; done++) {
-                take(step);
-                if (done % DirectorySlice.COUNT == 0) {
-                    rounds.increment();
-                    progress.log("Swept all accounts");
-                    progress = new Progress();
-                }
-                step = await(step + 1);
-            }
-        } catch (CancellationException _) {
-            // The node is stopping. Its successor catches up.
+    /** Each pass takes one step of the clock. */
+    public Round round() {
+        return Round.every(RetentionLimits.SWEEP_STEP, "sweep", this::takeNext)
+                .firstAfter(RetentionLimits.SWEEP_START);
+    }
+
+    private void takeNext(Pass pass) {
+        long step = next.orElseGet(this::stepNow);
+        take(step, pass);
+        if (++taken % DirectorySlice.COUNT == 0) {
+            rounds.increment();
+            progress.log("Swept all accounts");
+            progress = new Progress();
         }
+        long following = adjusted(step + 1);
+        next = Optional.of(following);
+        pass.nextAfter(
+                Duration.ofMillis(
+                        Math.max(
+                                0,
+                                following * RetentionLimits.SWEEP_STEP.toMillis()
+                                        - clock.millis())));
     }
 
     /** The number of steps since 1970. */
@@ -120,13 +130,12 @@ public final class SweepRounds {
     }
 
     /**
-     * Waits for a step, and returns the one to take. A node that is late leaves out no slice, only
-     * whole rounds.
+     * The step to take instead of this one. A node that is late leaves out no slice, only whole
+     * rounds.
      */
-    private long await(long step) {
+    private long adjusted(long step) {
         long late = stepNow() - step;
         if (late >= 0) {
-            pause.forAbout(Duration.ZERO); // ends the round if the node is stopping
             long skipped = late - late % DirectorySlice.COUNT;
             sweptIn.replaceAll((_, it) -> it + skipped);
             return step + skipped;
@@ -134,30 +143,29 @@ public final class SweepRounds {
         if (late < -RetentionLimits.SWEEP_CATCH_UP) {
             return stepNow(); // the clock was set back
         }
-        pause.forAbout(RetentionLimits.SWEEP_STEP.multipliedBy(step).minusMillis(clock.millis()));
         return step;
     }
 
     /** Sweeps the slice of a step, and recent ones that another node or process may have left. */
-    private void take(long step) {
-        SweepShare share = peers.sweepShare();
+    private void take(long step, Pass pass) {
+        SweepShare share = pass.share();
         tryListing(() -> countAccounts(share));
         for (long past = step - RetentionLimits.SWEEP_CATCH_UP; past <= step; past++) {
             var slice = new DirectorySlice(Math.floorMod(past, DirectorySlice.COUNT));
             if (share.slices().test(slice) && !Objects.equals(sweptIn.put(slice, past), past)) {
-                sweep(slice, share);
+                sweep(slice, share, pass::pause);
             }
         }
     }
 
     /** Removes the accounts of a slice that were deleted long ago, and sweeps the others. */
-    public void sweep(DirectorySlice slice, SweepShare share) {
+    public void sweep(DirectorySlice slice, SweepShare share, Pause pause) {
         tryListing(() ->
                 directory.forEachDeletion(
                         slice,
                         it -> {
                             if (!share.leftOut().test(it.entry().account())) {
-                                removeIfDue(it);
+                                removeIfDue(it, pause);
                             }
                         }));
         tryListing(() ->
@@ -223,7 +231,7 @@ public final class SweepRounds {
         sizes.put(slice, count.get());
     }
 
-    private void removeIfDue(Deletion deletion) {
+    private void removeIfDue(Deletion deletion, Pause pause) {
         try {
             if (removals.isDue(deletion)) {
                 removals.remove(deletion, () -> pause.forAbout(interval));

@@ -54,7 +54,7 @@ public final class Job {
         return kind == Kind.BACKGROUND;
     }
 
-    Places places() {
+    WorkSlots places() {
         return node.places();
     }
 

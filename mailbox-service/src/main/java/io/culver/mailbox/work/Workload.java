@@ -20,7 +20,7 @@ public final class Workload {
 
     private final int count;
     private final double readingRate;
-    private final Places places;
+    private final WorkSlots places;
     private final Share background;
     private final Share anonymous;
     private final Counter delayed;
@@ -38,12 +38,12 @@ public final class Workload {
     public Workload(int cores, MeterRegistry meters) {
         count = Math.max(WorkLimits.LEAST_PLACES, cores * WorkLimits.PLACES_PER_CORE);
         readingRate = (double) cores / WorkLimits.CORES_PER_READER;
-        places = new Places(count);
+        places = new WorkSlots(count);
         background = new Share(count / 4, readingRate);
         anonymous = newShare();
         delayed = meters.counter("culver_work_delay_seconds_total");
-        Gauge.builder("culver_work_running", places, Places::taken).register(meters);
-        Gauge.builder("culver_work_waiting", places, Places::waiting).register(meters);
+        Gauge.builder("culver_work_running", places, WorkSlots::taken).register(meters);
+        Gauge.builder("culver_work_waiting", places, WorkSlots::waiting).register(meters);
     }
 
     private Share newShare() {
@@ -102,7 +102,7 @@ public final class Workload {
         return System.nanoTime() - at < WorkLimits.OTHERS_ACTIVE.toNanos();
     }
 
-    Places places() {
+    WorkSlots places() {
         return places;
     }
 

@@ -21,7 +21,6 @@ import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.SearchRequest;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
@@ -30,20 +29,17 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A scan of messages stops when its client has disconnected. RFC 9051 §6.4.4 */
 class AbandonedScanTest {
     private static final SearchCriteria HELLO = new SearchCriteria.Body("hello");
-
-    @TempDir private Path folder;
 
     /** Messages are read in batches. */
     @Test
     void stopsAtTheBatchDuringWhichTheCallerDisconnects() throws Exception {
         Store memory = MemoryStore.open();
         var blobs = new SlowBlobs(memory.blobs());
-        try (var running = new RunningService(folder, ReplacedPort.in(memory, blobs))) {
+        try (var running = new RunningService(ReplacedPort.in(memory, blobs))) {
             byte[][] mails = new byte[MailboxLimits.BEGINNINGS + 1][];
             Arrays.fill(mails, mail("one of two batches"));
             long mailbox = running.append("INBOX", mails).getMailboxId();

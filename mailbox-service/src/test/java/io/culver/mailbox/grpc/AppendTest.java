@@ -27,7 +27,6 @@ import io.culver.proto.mailbox.v1.SettleAppendRequest;
 import io.culver.proto.model.v1.ModelProto;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,19 +40,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Append and Read: messages are stored completely and unchanged, or not at all. */
 class AppendTest {
-    @TempDir private Path folder;
     private final CountingStore store = new CountingStore();
     private RunningService running;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder, store.ports());
+        running = new RunningService(store.ports());
     }
 
     @AfterEach

@@ -38,7 +38,6 @@ import io.culver.proto.model.v1.ModelProto;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
-import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The Cassandra statements that commands need. A change of many messages is one conditional write:
@@ -67,14 +65,13 @@ class CassandraStatementsIT {
     private static final CassandraConfig CONFIG = SharedCassandra.config("statements");
 
     private static final Statements STATEMENTS = new Statements();
-    @TempDir private static Path folder;
     private static Store store;
     private static RunningService running;
 
     @BeforeAll
     static void open() throws Exception {
         store = CassandraStore.open(CONFIG, STATEMENTS.telemetry(), new SimpleMeterRegistry());
-        running = new RunningService(folder, store);
+        running = new RunningService(store);
     }
 
     @AfterAll

@@ -32,7 +32,6 @@ import io.culver.proto.mailbox.v1.WatchResponse;
 import io.culver.proto.model.v1.ModelProto;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,16 +45,14 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Since, Watch and Contents. */
 class ChangesTest {
-    @TempDir private Path folder;
     private RunningService running;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder);
+        running = new RunningService();
     }
 
     @AfterEach
@@ -156,7 +153,7 @@ class ChangesTest {
      */
     @Test
     void readsOtherLogsAfterFailures() throws Exception {
-        try (var broken = new RunningService(folder, brokenStore())) {
+        try (var broken = new RunningService(brokenStore())) {
             var events = new Events();
             StreamObserver<WatchRequest> requests = broken.watching().watch(events);
             for (int i = 0; i < MailboxLimits.WATCH_CHECKS; i++) {

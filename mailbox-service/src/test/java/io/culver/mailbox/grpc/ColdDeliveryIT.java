@@ -21,11 +21,9 @@ import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a delivery costs on Cassandra if the node has nothing of the account in memory. */
 class ColdDeliveryIT {
@@ -38,11 +36,11 @@ class ColdDeliveryIT {
     private final Statements statements = new Statements();
 
     @Test
-    void aDeliveryTakesFiveStatementsAndReadsNoMessages(@TempDir Path folder) throws Throwable {
+    void aDeliveryTakesFiveStatementsAndReadsNoMessages() throws Throwable {
         try (Store store =
                 CassandraStore.open(CONFIG, statements.telemetry(), new SimpleMeterRegistry())) {
             ByteString account;
-            try (var earlier = new RunningService(folder, store)) {
+            try (var earlier = new RunningService(store)) {
                 account = earlier.account;
                 fill(earlier);
             }
@@ -54,7 +52,7 @@ class ColdDeliveryIT {
                             .orElseThrow()
                             .size();
 
-            try (var node = new RunningService(folder, store, account)) {
+            try (var node = new RunningService(store, account)) {
                 List<String> sent = statements.of(() -> deliver(node));
 
                 // The reservation, the message, the commit; the recipient, and the head with the

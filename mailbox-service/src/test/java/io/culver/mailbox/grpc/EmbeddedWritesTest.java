@@ -31,7 +31,7 @@ class EmbeddedWritesTest {
     @Test
     void anAppendIsOneWrite(@TempDir Path folder) throws Exception {
         try (Store store = EmbeddedStore.open(EmbeddedConfig.in(folder));
-                var running = new RunningService(folder, store)) {
+                var running = new RunningService(store)) {
             var _ = running.append("INBOX", RunningService.mail("reserves email ids"));
             int before = batches(folder);
             var _ = running.append("INBOX", RunningService.mail("one"));

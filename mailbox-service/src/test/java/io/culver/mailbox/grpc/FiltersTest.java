@@ -26,7 +26,6 @@ import io.culver.proto.mailbox.v1.MetadataRequest;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.SetMetadataRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,18 +33,16 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a process that delivers mail learns of an account's filter. */
 class FiltersTest {
-    @TempDir private Path folder;
     private RunningService running;
     private FiltersGrpc.FiltersBlockingStub filters;
     private MailboxesGrpc.MailboxesBlockingStub mailboxes;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder);
+        running = new RunningService();
         filters =
                 FiltersGrpc.newBlockingStub(running.from("spiffe://culver/lmtp"))
                         .withDeadlineAfter(RunningService.PATIENCE);

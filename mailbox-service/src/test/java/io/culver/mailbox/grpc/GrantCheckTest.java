@@ -12,7 +12,9 @@ import io.culver.accounts.session.Grants;
 import io.culver.model.AccountUse;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
+import io.culver.model.NewAccount.Credential;
 import io.culver.model.Octets;
+import io.culver.model.Secret;
 import io.culver.model.login.Identity;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
@@ -27,7 +29,6 @@ import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.RenewRequest;
 import io.culver.proto.mailbox.v1.SetAclRequest;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.proto.mailbox.v1.WatchRequest;
 import io.culver.proto.mailbox.v1.WatchResponse;
 import io.culver.proto.trust.GrantHeader;
@@ -45,7 +46,6 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
@@ -60,7 +60,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What a front end with a certificate can do, with and without grants. */
 class GrantCheckTest {
@@ -73,8 +72,8 @@ class GrantCheckTest {
     private Channel frontEnd;
 
     @BeforeEach
-    void start(@TempDir Path folder) throws IOException {
-        running = new RunningService(folder);
+    void start() throws IOException {
+        running = new RunningService();
         frontEnd = running.from(FRONT_END);
     }
 
@@ -232,12 +231,10 @@ class GrantCheckTest {
         Octets second = OctetsCodec.decode(renew(first).getToken());
         assertWorks(second);
 
-        running.administration()
+        running.accounts()
                 .setPassword(
-                        SetPasswordRequest.newBuilder()
-                                .setLogin("ada@example.org")
-                                .setPassword(ByteString.copyFromUtf8("new password"))
-                                .build());
+                        new LoginName("ada@example.org"),
+                        new Credential.Password(Secret.of("new password")));
         assertEquals(Grant.getDefaultInstance(), renew(first));
         assertEquals(Grant.getDefaultInstance(), renew(second));
     }

@@ -18,21 +18,18 @@ import io.culver.proto.mailbox.v1.SettleAppendRequest;
 import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** List, Open, Status, Create, Delete, Rename and Subscribe. */
 class MailboxesTest {
-    @TempDir private Path folder;
     private RunningService running;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder);
+        running = new RunningService();
     }
 
     @AfterEach

@@ -45,7 +45,6 @@ import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.StoreResponse;
 import io.culver.proto.model.v1.ModelProto;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -55,20 +54,18 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Fetch, Describe, Store, Expunge, Copy, Move and Search. */
 class MessagesTest {
     private static final UidSet ALL = UidSet.of(new Uid(1), new Uid(Uid.MAX));
 
-    @TempDir private Path folder;
     private final CountingStore store = new CountingStore();
     private RunningService running;
     private long inbox;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder, store.ports());
+        running = new RunningService(store.ports());
         inbox = running.open("INBOX").getStatus().getMailboxId();
     }
 

@@ -13,6 +13,7 @@ import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
@@ -44,6 +45,7 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -88,13 +90,15 @@ class PeerNodesTest {
                         MailboxServiceConfig.SCANNED_MESSAGES,
                         QuotaLimits.NONE),
                 store,
+                Optional.empty(),
                 new SearchServiceClient(Nodes.one(toFirst)),
-                peers,
                 IdentitySources.NONE,
-                Clock.systemUTC(),
-                new SecureRandom(),
-                meters,
-                TracerProvider.noop().get("test"));
+                NodeEnvironment.of(
+                        peers,
+                        Clock.systemUTC(),
+                        new SecureRandom(),
+                        meters,
+                        TracerProvider.noop().get("test")));
     }
 
     private static Server serve(String name, MailboxService service) throws IOException {

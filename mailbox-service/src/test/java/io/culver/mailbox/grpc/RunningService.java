@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.directory.Accounts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -12,15 +13,15 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.DataSize;
 import io.culver.model.Flags;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
+import io.culver.model.Secret;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
-import io.culver.proto.mailbox.v1.AddAccountRequest;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AppendResponse;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
@@ -36,7 +37,6 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
-import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -46,7 +46,6 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -59,47 +58,40 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.function.Executable;
 
 /** A mailbox service behind gRPC, with one account. */
-final class RunningService implements AutoCloseable {
-    static final Duration PATIENCE = Duration.ofSeconds(60);
+public class RunningService implements AutoCloseable {
+    public static final Duration PATIENCE = Duration.ofSeconds(60);
 
-    final Store store;
-    final SubjectSearch search;
-    final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    final MailboxService service;
-    final ByteString account;
-    final Path tokenFile;
+    public final Store store;
+    public final SubjectSearch search;
+    public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    public final MailboxService service;
+    public final ByteString account;
+
     private final Server server;
-    private final Server administrationServer;
+
     private final ManagedChannel channel;
     private final List<Runnable> others = new ArrayList<>();
-    final ManagedChannel administrationChannel;
 
     /** Starts the service with a memory store. */
-    RunningService(Path folder) throws IOException {
-        this(folder, MemoryStore.open());
+    public RunningService() throws IOException {
+        this(MemoryStore.open());
     }
 
     /**
      * Starts the service with this store.
      *
-     * @param folder for the administrators' token
      * @param store closed by the caller
      */
-    RunningService(Path folder, Store store) throws IOException {
-        this(folder, store, ByteString.EMPTY);
+    public RunningService(Store store) throws IOException {
+        this(store, ByteString.EMPTY);
     }
 
     /** Starts the service for an account that the store has; adds one if the id is empty. */
-    RunningService(Path folder, Store store, ByteString existing) throws IOException {
-        this(folder, store, existing, AccountsConfig.of(1).withCheapHashes());
+    public RunningService(Store store, ByteString existing) throws IOException {
+        this(store, existing, AccountsConfig.of(1).withCheapHashes());
     }
 
-    /** Starts the service with hashes that take as long as in production. */
-    static RunningService withRealHashes(Path folder, Store store) throws IOException {
-        return new RunningService(folder, store, ByteString.EMPTY, AccountsConfig.of(1));
-    }
-
-    private RunningService(Path folder, Store store, ByteString existing, AccountsConfig accounts)
+    protected RunningService(Store store, ByteString existing, AccountsConfig accounts)
             throws IOException {
         this.store = store;
         this.search = new SubjectSearch(store);
@@ -119,8 +111,7 @@ final class RunningService implements AutoCloseable {
                         random,
                         meters,
                         TracerProvider.noop().get("test"));
-        tokenFile = folder.resolve("token");
-        AdministrationToken token = AdministrationToken.create(tokenFile, random);
+
         String name = UUID.randomUUID().toString();
         server =
                 InProcessServerBuilder.forName(name)
@@ -128,67 +119,53 @@ final class RunningService implements AutoCloseable {
                         .addServices(service.services())
                         .build()
                         .start();
-        administrationServer =
-                InProcessServerBuilder.forName(name + "-administration")
-                        .executor(service.threads())
-                        .addServices(service.administrationServices(token))
-                        .build()
-                        .start();
+
         channel = InProcessChannelBuilder.forName(name).build();
-        administrationChannel = InProcessChannelBuilder.forName(name + "-administration").build();
+
         account = existing.isEmpty() ? addFirstAccount() : existing;
     }
 
     /**
      * Retries until the first hashing thread has started, which can take long on a busy machine.
      */
-    private ByteString addFirstAccount() throws IOException {
+    private ByteString addFirstAccount() {
         Instant end = Instant.now().plus(PATIENCE);
         while (true) {
             try {
                 return addAccount("ada@example.org", "correct horse");
-            } catch (StatusRuntimeException e) {
-                if (e.getStatus().getCode() != Status.Code.UNAVAILABLE
-                        || Instant.now().isAfter(end)) {
+            } catch (MailException e) {
+                if (e.error() != MailError.UNAVAILABLE || Instant.now().isAfter(end)) {
                     throw e;
                 }
             }
         }
     }
 
-    ByteString addAccount(String login, String password) throws IOException {
-        return administration()
-                .addAccount(
-                        AddAccountRequest.newBuilder()
-                                .setLogin(login)
-                                .setPassword(ByteString.copyFromUtf8(password))
-                                .build())
-                .getAccountId();
+    public final ByteString addAccount(String login, String password) {
+        return IdCodec.encode(accounts().add(new LoginName(login), Secret.of(password)));
     }
 
-    AdministrationGrpc.AdministrationBlockingStub administration() throws IOException {
-        return AdministrationGrpc.newBlockingStub(administrationChannel)
-                .withInterceptors(AdministrationToken.read(tokenFile).toClientInterceptor())
-                .withDeadlineAfter(PATIENCE);
+    public final Accounts accounts() {
+        return service.accounts().accounts();
     }
 
-    DirectoryGrpc.DirectoryBlockingStub directory() {
+    public DirectoryGrpc.DirectoryBlockingStub directory() {
         return DirectoryGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
     }
 
-    MailboxesGrpc.MailboxesBlockingStub mailboxes() {
+    public MailboxesGrpc.MailboxesBlockingStub mailboxes() {
         return MailboxesGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
     }
 
-    MessagesGrpc.MessagesBlockingStub messages() {
+    public MessagesGrpc.MessagesBlockingStub messages() {
         return MessagesGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
     }
 
-    ChangesGrpc.ChangesBlockingStub changes() {
+    public ChangesGrpc.ChangesBlockingStub changes() {
         return ChangesGrpc.newBlockingStub(channel).withDeadlineAfter(PATIENCE);
     }
 
-    ChangesGrpc.ChangesStub watching() {
+    public ChangesGrpc.ChangesStub watching() {
         return ChangesGrpc.newStub(channel);
     }
 
@@ -197,7 +174,7 @@ final class RunningService implements AutoCloseable {
      *
      * @param process the name in its certificate
      */
-    Channel from(String process) throws IOException {
+    public Channel from(String process) throws IOException {
         ProcessName name = ProcessName.parse(process).orElseThrow();
         String address = UUID.randomUUID().toString();
         Server added =
@@ -222,11 +199,11 @@ final class RunningService implements AutoCloseable {
     }
 
     /** Begins an append. Writes block until the service accepts them. */
-    BlockingClientCall<AppendRequest, AppendResponse> beginAppend() {
+    public BlockingClientCall<AppendRequest, AppendResponse> beginAppend() {
         return MessagesGrpc.newBlockingV2Stub(channel).withDeadlineAfter(PATIENCE).append();
     }
 
-    AppendRequest start(String mailbox, long octets, Flags flags) {
+    public AppendRequest start(String mailbox, long octets, Flags flags) {
         return AppendRequest.newBuilder()
                 .setStart(
                         AppendRequest.Start.newBuilder()
@@ -238,18 +215,18 @@ final class RunningService implements AutoCloseable {
                 .build();
     }
 
-    static AppendRequest piece(byte[] octets) {
+    public static AppendRequest piece(byte[] octets) {
         return AppendRequest.newBuilder()
                 .setOctets(UnsafeByteOperations.unsafeWrap(octets))
                 .build();
     }
 
     /** Appends messages without flags, all in one call. */
-    AppendResponse append(String mailbox, byte[]... messages) throws Exception {
+    public AppendResponse append(String mailbox, byte[]... messages) throws Exception {
         return append(mailbox, Flags.NONE, messages);
     }
 
-    AppendResponse append(String mailbox, Flags flags, byte[]... messages) throws Exception {
+    public AppendResponse append(String mailbox, Flags flags, byte[]... messages) throws Exception {
         var call = beginAppend();
         for (byte[] message : messages) {
             write(call, start(mailbox, message.length, flags));
@@ -265,7 +242,8 @@ final class RunningService implements AutoCloseable {
      * Writes a request. If the service has refused the call, this method or {@link #commit} throws
      * the refusal.
      */
-    static void write(BlockingClientCall<AppendRequest, AppendResponse> call, AppendRequest request)
+    public static void write(
+            BlockingClientCall<AppendRequest, AppendResponse> call, AppendRequest request)
             throws Exception {
         try {
             var _ = call.write(request, PATIENCE.toSeconds(), TimeUnit.SECONDS);
@@ -274,7 +252,7 @@ final class RunningService implements AutoCloseable {
         }
     }
 
-    static AppendResponse commit(BlockingClientCall<AppendRequest, AppendResponse> call)
+    public static AppendResponse commit(BlockingClientCall<AppendRequest, AppendResponse> call)
             throws Exception {
         try {
             call.halfClose();
@@ -288,24 +266,24 @@ final class RunningService implements AutoCloseable {
         }
     }
 
-    ModelProto.MailboxSnapshot open(String mailbox) {
+    public ModelProto.MailboxSnapshot open(String mailbox) {
         return mailboxes()
                 .open(OpenRequest.newBuilder().setAccountId(account).setName(mailbox).build())
                 .getSnapshot();
     }
 
-    static ByteString newOp() {
+    public static ByteString newOp() {
         return IdCodec.encode(new OpId(UUID.randomUUID()));
     }
 
     /** A small message. */
-    static byte[] mail(String subject) {
+    public static byte[] mail(String subject) {
         return ("From: Ada <ada@example.org>\r\nSubject: " + subject + "\r\n\r\nHello.\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
     }
 
     /** The error that a call is refused with. */
-    static MailError refusal(Executable call) {
+    public static MailError refusal(Executable call) {
         RuntimeException failure = assertThrows(RuntimeException.class, call);
         RuntimeException meaning =
                 failure instanceof StatusRuntimeException status
@@ -321,9 +299,9 @@ final class RunningService implements AutoCloseable {
     public void close() {
         others.forEach(Runnable::run);
         channel.shutdownNow();
-        administrationChannel.shutdownNow();
+
         server.shutdownNow();
-        administrationServer.shutdownNow();
+
         service.close();
     }
 }

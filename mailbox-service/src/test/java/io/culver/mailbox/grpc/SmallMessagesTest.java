@@ -11,21 +11,18 @@ import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.FetchResponse;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Messages that Fetch returns with their rows. */
 class SmallMessagesTest {
-    @TempDir private Path folder;
     private RunningService running;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder);
+        running = new RunningService();
     }
 
     @AfterEach

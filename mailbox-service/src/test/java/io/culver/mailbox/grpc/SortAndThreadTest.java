@@ -28,7 +28,6 @@ import io.culver.proto.mailbox.v1.ThreadRequest;
 import io.culver.proto.mailbox.v1.ThreadResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -41,20 +40,18 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Sort and Thread: cached keys follow the changes of the mailbox. */
 class SortAndThreadTest {
     private static final SearchCriteria ALL = new SearchCriteria.All();
 
-    @TempDir private Path folder;
     private final CountingStore store = new CountingStore();
     private RunningService running;
     private long inbox;
 
     @BeforeEach
     void start() throws IOException {
-        running = new RunningService(folder, store.ports());
+        running = new RunningService(store.ports());
         inbox = running.open("INBOX").getStatus().getMailboxId();
     }
 

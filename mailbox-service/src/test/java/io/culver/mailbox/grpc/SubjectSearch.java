@@ -24,19 +24,19 @@ import java.util.stream.LongStream;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** A search service that searches subjects only. It reads them from the store for each query. */
-final class SubjectSearch implements TextSearch {
+public final class SubjectSearch implements TextSearch {
     private static final int HIGHEST_EMAIL_ID = 500;
 
     private final Store store;
-    final BlockingQueue<ModSeq> notices = new LinkedBlockingQueue<>();
-    final List<ModSeq> minSeqs = new ArrayList<>();
-    boolean isDown;
+    public final BlockingQueue<ModSeq> notices = new LinkedBlockingQueue<>();
+    public final List<ModSeq> minSeqs = new ArrayList<>();
+    public boolean isDown;
     private Optional<IndexedState> lagging = Optional.empty();
 
     /** The indexed contents, and the last change that they include. */
     private record IndexedState(Set<EmailId> emails, ModSeq upTo) {}
 
-    SubjectSearch(Store store) {
+    public SubjectSearch(Store store) {
         this.store = store;
     }
 
@@ -57,7 +57,7 @@ final class SubjectSearch implements TextSearch {
     }
 
     /** Stops indexing after this change, which must be the latest. */
-    synchronized void fallBehind(AccountId account, ModSeq last) {
+    public synchronized void fallBehind(AccountId account, ModSeq last) {
         lagging = Optional.of(new IndexedState(metas(account).keySet(), last));
     }
 

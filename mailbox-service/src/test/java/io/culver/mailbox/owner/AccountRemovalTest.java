@@ -128,10 +128,9 @@ class AccountRemovalTest {
                         rig.removals(node),
                         Peers.NONE,
                         clock,
-                        this::pause,
                         Duration.ofMillis(1),
                         rig.meters());
-        DirectorySlice.ALL.forEach(it -> rounds.sweep(it, SweepShare.ALL));
+        DirectorySlice.ALL.forEach(it -> rounds.sweep(it, SweepShare.ALL, this::pause));
     }
 
     private void pause(Duration time) {

@@ -1,15 +1,15 @@
 package io.culver.mailbox.owner;
 
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.mailbox.codec.RetainedPast;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
-import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.SnapshotStore;
@@ -17,7 +17,6 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.mailbox.upkeep.AccountLogLifecycle;
 import io.culver.mailbox.upkeep.AccountRemoval;
-import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.AppendResult;
 import io.culver.model.DataSize;
@@ -26,13 +25,9 @@ import io.culver.model.EntryId;
 import io.culver.model.Flags;
 import io.culver.model.HeapShare;
 import io.culver.model.InternalDate;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxName;
-import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
-import io.culver.model.SearchCriteria;
 import io.culver.model.ThreadId;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
@@ -42,15 +37,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** One account in a memory store, with any number of nodes that own it. */
-final class OwnerRig {
-    static final AccountId ACCOUNT = new AccountId(new UUID(1, 1));
-    static final DataSize HEAP = DataSize.ofMebibytes(64);
+public final class OwnerRig {
+    public static final AccountId ACCOUNT = new AccountId(new UUID(1, 1));
+    public static final DataSize HEAP = DataSize.ofMebibytes(64);
 
     private final Store store = MemoryStore.open();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -62,68 +58,86 @@ final class OwnerRig {
     private AccountLog log = store.accountLog();
     private SnapshotStore snapshots = store.snapshots();
 
-    OwnerRig(long seed) {
+    public OwnerRig(long seed) {
         random = new Random(seed);
         log.create(ACCOUNT);
     }
 
-    OwnerRig retaining(Duration time) {
+    public OwnerRig retaining(Duration time) {
         retention = time;
         return this;
     }
 
-    OwnerRig bounded(LogBounds other) {
+    public OwnerRig bounded(LogBounds other) {
         bounds = other;
         return this;
     }
 
-    OwnerRig inProcessWith(DataSize heap) {
+    public OwnerRig inProcessWith(DataSize heap) {
         processHeap = heap;
         return this;
     }
 
-    OwnerRig with(Clock other) {
+    public OwnerRig with(Clock other) {
         clock = other;
         return this;
     }
 
-    OwnerRig withLog(UnaryOperator<AccountLog> around) {
+    public OwnerRig withLog(UnaryOperator<AccountLog> around) {
         log = around.apply(log);
         return this;
     }
 
-    OwnerRig withSnapshots(UnaryOperator<SnapshotStore> around) {
+    public OwnerRig withSnapshots(UnaryOperator<SnapshotStore> around) {
         snapshots = around.apply(snapshots);
         return this;
     }
 
-    SimpleMeterRegistry meters() {
+    public SimpleMeterRegistry meters() {
         return meters;
     }
 
-    Store store() {
+    public Random random() {
+        return random;
+    }
+
+    public Store store() {
         return store;
     }
 
-    AccountLog log() {
+    public AccountLog log() {
         return log;
     }
 
     /** Starts another node. */
-    AccountOwners node() {
+    public AccountOwners node() {
         return node(HEAP);
+    }
+
+    public RetainedPast retained() {
+        return installed().retained();
+    }
+
+    /** The objects that the installed checkpoint names. */
+    public Set<ObjectId> namedObjects() {
+        return installed().named();
+    }
+
+    private InstalledCheckpoint installed() {
+        return checkpoints()
+                .readInstalled(log.head(ACCOUNT).flatMap(Head::checkpoint).orElseThrow());
     }
 
     CheckpointReader checkpoints() {
         return new CheckpointReader(ACCOUNT, environment(meters));
     }
 
-    AccountOwners node(DataSize heap) {
+    public AccountOwners node(DataSize heap) {
         return new AccountOwners(environment(meters), heap);
     }
 
     /** Starts a node that the gauges of {@link #meters} do not keep on the heap. */
-    AccountOwners unmeteredNode(DataSize heap) {
+    public AccountOwners unmeteredNode(DataSize heap) {
         return new AccountOwners(environment(new SimpleMeterRegistry()), heap);
     }
 
@@ -146,7 +160,7 @@ final class OwnerRig {
                 LogReceiver.NONE);
     }
 
-    AccountRemoval removals(AccountOwners node) {
+    public AccountRemoval removals(AccountOwners node) {
         var files = new IndexFiles(new FileChunks(store.blobs(), Runnable::run), Optional.empty());
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
         var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
@@ -154,31 +168,25 @@ final class OwnerRig {
                 store.retentions(), store.uidls(), store.expiries(), deletion, node, copies);
     }
 
-    AccountLogLifecycle mail(AccountOwners node) {
+    public AccountLogLifecycle mail(AccountOwners node) {
         return new AccountLogLifecycle(store.accountLog(), node, _ -> {}, Runnable::run);
     }
 
-    RestoreMail pastMail(AccountOwners node) {
-        // SilentSearch ignores notifications.
-        var notices = new NewMailNotices(new SilentSearch()::advance, Runnable::run);
-        return new RestoreMail(node, store.messages(), notices, random);
-    }
-
     /** The account's owner on a new node. */
-    AccountOwner owner() {
+    public AccountOwner owner() {
         return node().owner(ACCOUNT);
     }
 
-    OpId newOp() {
+    public OpId newOp() {
         return new OpId(new UUID(random.nextLong(), random.nextLong()));
     }
 
-    Answer create(AccountOwner owner, String name) {
+    public Answer create(AccountOwner owner, String name) {
         return owner.execute(
                 newOp(), new Request.CreateMailbox(new MailboxName(name), Optional.empty()));
     }
 
-    AppendResult append(AccountOwner owner, String mailbox, int count) {
+    public AppendResult append(AccountOwner owner, String mailbox, int count) {
         List<NewMessage> messages =
                 Stream.generate(() -> owner.newEmailIds(1))
                         .limit(count)
@@ -192,12 +200,12 @@ final class OwnerRig {
     }
 
     /** The last entry of the log. */
-    EntryId lastEntry() {
+    public EntryId lastEntry() {
         Head head = log.head(ACCOUNT).orElseThrow();
         return new EntryId(head.seq(), head.hash().orElseThrow());
     }
 
-    static NewMessage message(EmailId email) {
+    public static NewMessage message(EmailId email) {
         return new NewMessage(
                 email,
                 new DataSize(1000),
@@ -205,20 +213,5 @@ final class OwnerRig {
                 InternalDate.of(Instant.ofEpochSecond(1_700_000_000 + email.value())),
                 Optional.empty(),
                 ThreadId.alone(email));
-    }
-
-    /** A search service that ignores new contents. */
-    private static final class SilentSearch implements TextSearch {
-        @Override
-        public TextSearch.Answer query(
-                AccountId account,
-                List<SearchCriteria> criteria,
-                ModSeq minSeq,
-                Duration patience) {
-            throw new MailException(MailError.UNAVAILABLE, "No index here");
-        }
-
-        @Override
-        public void advance(AccountId account, ModSeq seq) {}
     }
 }

@@ -8,6 +8,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
+import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.memory.ForwardingLog;
@@ -125,16 +126,16 @@ class SweepRoundsTest {
                         throw new CancellationException("The node is stopping");
                     }
                 };
-        new SweepRounds(
+        var sweeps =
+                new SweepRounds(
                         rig.store().accounts().directory(),
                         node::sweep,
                         rig.removals(node),
                         peers,
                         clock,
-                        pause,
                         interval,
-                        rig.meters())
-                .run();
+                        rig.meters());
+        new Rounds(Runnable::run, peers, pause, rig.meters()).run(sweeps.round());
     }
 
     private double count(String counter) {

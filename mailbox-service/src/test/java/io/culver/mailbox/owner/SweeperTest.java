@@ -13,7 +13,6 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
@@ -187,10 +186,14 @@ class SweeperTest {
         days(3);
         expunge(rig.owner(), A, uids(1, 1));
         days(10);
-        var any =
-                new RestoreMail.DeletedMessageFilter(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        assertEquals(1, rig.pastMail(rig.node()).undelete(OwnerRig.ACCOUNT, any, A).messages());
+        AccountOwner owner = rig.owner();
+        owner.execute(
+                rig.newOp(),
+                new Request.RestoreMessages(
+                        A,
+                        List.of(OwnerRig.message(email)),
+                        owner.current().seq(),
+                        Request.RestoreMessages.Scope.MAILBOX));
         days(25);
 
         assertTrue(isStored(0) && isKnown(email));

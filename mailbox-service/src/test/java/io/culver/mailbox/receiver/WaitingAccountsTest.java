@@ -4,8 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.owner.Bookmark;
-import io.culver.mailbox.spam.JunkRig;
-import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.mailbox.owner.OwnerRig;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import java.util.Optional;
@@ -16,26 +15,24 @@ import org.junit.jupiter.api.Test;
 class WaitingAccountsTest {
     @Test
     void onlySoManyAccountsWaitInMemory() {
-        try (var rig = new JunkRig(MemoryStore.open())) {
-            Bookmark bookmark =
-                    rig.unstartedNode()
-                            .owners
-                            .follow(rig.account, ModSeq.ZERO, Optional.empty(), (_, _, _) -> true);
-            var waiting = new WaitingAccounts();
-            for (int i = 0; i <= ReceiverLimits.WAITING_ACCOUNTS; i++) {
-                var account =
-                        new WaitingAccount(
-                                new AccountId(new UUID(0, i)), Optional.of(bookmark), false);
-                assertEquals(i < ReceiverLimits.WAITING_ACCOUNTS, waiting.add(account));
-            }
-
-            assertEquals(ReceiverLimits.WAITING_ACCOUNTS, waiting.size());
-            assertEquals(
-                    ReceiverLimits.BOOKMARKS,
-                    Stream.generate(waiting::take)
-                            .limit(ReceiverLimits.WAITING_ACCOUNTS)
-                            .filter(it -> it.orElseThrow().bookmark().isPresent())
-                            .count());
+        var rig = new OwnerRig(1);
+        rig.create(rig.owner(), "a");
+        Bookmark bookmark =
+                rig.node()
+                        .follow(OwnerRig.ACCOUNT, ModSeq.ZERO, Optional.empty(), (_, _, _) -> true);
+        var waiting = new WaitingAccounts();
+        for (int i = 0; i <= ReceiverLimits.WAITING_ACCOUNTS; i++) {
+            var account =
+                    new WaitingAccount(new AccountId(new UUID(0, i)), Optional.of(bookmark), false);
+            assertEquals(i < ReceiverLimits.WAITING_ACCOUNTS, waiting.add(account));
         }
+
+        assertEquals(ReceiverLimits.WAITING_ACCOUNTS, waiting.size());
+        assertEquals(
+                ReceiverLimits.BOOKMARKS,
+                Stream.generate(waiting::take)
+                        .limit(ReceiverLimits.WAITING_ACCOUNTS)
+                        .filter(it -> it.orElseThrow().bookmark().isPresent())
+                        .count());
     }
 }

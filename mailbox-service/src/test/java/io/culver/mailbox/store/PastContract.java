@@ -9,13 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.history.RestoreMail;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
-import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -30,8 +28,6 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -138,12 +134,13 @@ public abstract class PastContract extends AccountContract {
         node().sweep(account());
 
         AccountOwners node = node();
-        var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
-        var past = new RestoreMail(node, store().messages(), notices, new Random(3));
-        var any =
-                new RestoreMail.DeletedMessageFilter(
-                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-        assertEquals(1, past.undelete(account(), any, A).messages());
+        AccountOwner owner = ownerOn(node);
+        var then = owner.at(clock.instant().minus(Duration.ofDays(13))).requireMailbox(A);
+        List<NewMessage> expunged = NewMessage.all(then.messages()).subList(0, 1);
+        execute(
+                owner,
+                new Request.RestoreMessages(
+                        A, expunged, owner.current().seq(), Request.RestoreMessages.Scope.MAILBOX));
         clock.advance(Duration.ofDays(30));
         node().sweep(account());
 

@@ -157,14 +157,6 @@ public abstract class StoreContracts {
     }
 
     @Nested
-    class Discarding extends DiscardedMailContract {
-        @Override
-        protected Store store() {
-            return StoreContracts.this.store();
-        }
-    }
-
-    @Nested
     class Replacing extends ReplaceContract {
         @Override
         protected Store store() {

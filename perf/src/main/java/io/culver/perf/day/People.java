@@ -11,7 +11,10 @@ import java.util.List;
  * @param phones connections in IDLE
  */
 public record People(List<Login> accounts, int connected, int programs, int phones) {
-    /** The share of users that are connected at the busiest time: {@code docs/operating/capacity.md}. */
+    /**
+     * The share of users that are connected at the busiest time: {@code
+     * docs/operating/capacity.md}.
+     */
     public static final double CONNECTED = 0.3;
 
     /** The connections of each of them. */

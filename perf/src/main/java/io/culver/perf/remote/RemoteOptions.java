@@ -27,7 +27,8 @@ import picocli.CommandLine.Option;
             "       perf/scale --merge FILE... [--out DIR]",
             "       perf/scale --clean --data DIR --key FILE"
         },
-        description = "Runs a provider's day against a running cluster: see docs/operating/load-test.md.")
+        description =
+                "Runs a provider's day against a running cluster: see docs/operating/load-test.md.")
 final class RemoteOptions {
     private static final int ACCOUNTS = 1000;
 

@@ -1,12 +1,12 @@
 package io.culver.perf.scale;
 
 import io.culver.model.LoginName;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.objects.AdoptBuckets;
-import io.culver.operations.objects.MoveObjects;
-import io.culver.operations.objects.ReturnObjects;
-import io.culver.operations.objects.ShowObjects;
-import io.culver.operations.upkeep.VerifyAccounts;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.objects.AdoptBuckets;
+import io.culver.node.objects.MoveObjects;
+import io.culver.node.objects.ReturnObjects;
+import io.culver.node.objects.ShowObjects;
+import io.culver.node.upkeep.VerifyAccounts;
 import io.culver.perf.day.Figures;
 import io.culver.perf.day.Login;
 import io.culver.perf.day.People;

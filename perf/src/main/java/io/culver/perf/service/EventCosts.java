@@ -3,6 +3,7 @@ package io.culver.perf.service;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.LogPositions;
@@ -12,15 +13,15 @@ import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.AccountId;
 import io.culver.model.Network;
-import io.culver.operations.api.Caller;
-import io.culver.operations.api.OutsideAddresses;
-import io.culver.operations.api.Parts;
-import io.culver.operations.api.Services;
-import io.culver.operations.event.AddReceiver;
-import io.culver.operations.event.EventTopic;
-import io.culver.operations.event.ReceiverAddress;
-import io.culver.operations.event.ReceiverName;
-import io.culver.operations.event.RemoveReceiver;
+import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.event.AddReceiver;
+import io.culver.node.event.EventTopic;
+import io.culver.node.event.ReceiverAddress;
+import io.culver.node.event.ReceiverName;
+import io.culver.node.event.RemoveReceiver;
 import io.culver.perf.report.Quantity;
 import io.culver.perf.report.Report;
 import io.culver.perf.report.Samples;
@@ -69,18 +70,19 @@ final class EventCosts {
     }
 
     private final LocalMailboxService node;
-    private final Services services;
+    private final Call<EventTopic> call;
     private final Semaphore received = new Semaphore(0);
     private final List<AccountId> accounts = new ArrayList<>();
 
     private EventCosts(LocalMailboxService node) {
         this.node = node;
-        var parts = new Parts(node.parts());
-        parts.add(new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
-        var topic = new EventTopic();
-        topic.addTo(parts);
-        services = new Services(parts, Caller.OPERATOR);
-        topic.start(services);
+        MailboxService core = node.core();
+        var topic = EventTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
+        call =
+                new Dispatcher(core.accounts().accounts(), core.accounts().store().directory())
+                        .call(topic, Caller.OPERATOR);
+        topic.start();
+        topic.rounds().forEach(core.node().rounds()::start);
         for (int i = 0; i < ACCOUNTS; i++) {
             accounts.add(node.newAccount());
             node.create(accounts.getLast(), "Mail");
@@ -147,7 +149,7 @@ final class EventCosts {
             }
             if (receiver != Receiver.NONE) {
                 var address = Optional.of(new ReceiverAddress(server.address().toString()));
-                var _ = new AddReceiver(NAME, Optional.empty(), List.of(), address).run(services);
+                var _ = new AddReceiver(NAME, Optional.empty(), List.of(), address).run(call);
             }
             append(receiver, ACCOUNTS); // meanwhile the first listing of positions ends
             var _ = counted.take();
@@ -158,7 +160,7 @@ final class EventCosts {
                             .mapToLong(it -> it.getValue() - before.getOrDefault(it.getKey(), 0L))
                             .sum();
             var cost = new Cost(nanos, counted.take());
-            var _ = new RemoveReceiver(NAME, Optional.empty()).run(services);
+            var _ = new RemoveReceiver(NAME, Optional.empty()).run(call);
             return cost;
         }
     }

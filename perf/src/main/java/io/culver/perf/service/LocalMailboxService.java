@@ -75,8 +75,8 @@ final class LocalMailboxService implements AutoCloseable {
         return Nodes.one(server.channel());
     }
 
-    List<Object> parts() {
-        return service.parts();
+    MailboxService core() {
+        return service;
     }
 
     SimpleMeterRegistry meters() {

@@ -7,10 +7,10 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.Pages;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.listing.ListAccounts;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Pages;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.listing.ListAccounts;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.ServiceCalls;
 import io.culver.proto.mailbox.v1.AddAccountRequest;
@@ -73,7 +73,7 @@ public final class AdministrationClient implements ServiceConnection, AutoClosea
     }
 
     /** Runs an operation, and returns its last result. */
-    public <R extends Record> R run(Operation<R> operation) {
+    public <R extends Record> R run(Operation<?, R> operation) {
         return new OperationsClient(channel).run(operation);
     }
 

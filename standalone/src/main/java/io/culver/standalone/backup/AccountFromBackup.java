@@ -1,12 +1,12 @@
 package io.culver.standalone.backup;
 
-import io.culver.mailbox.objects.ObjectStorage;
-import io.culver.mailbox.objects.access.ObjectEnvironment;
-import io.culver.mailbox.objects.access.ObjectsConfig;
-import io.culver.mailbox.restore.RestoredStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
+import io.culver.node.backup.RestoredStore;
+import io.culver.node.objects.ObjectStorage;
+import io.culver.node.objects.access.ObjectEnvironment;
+import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.standalone.administration.PackedParts;
 import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;

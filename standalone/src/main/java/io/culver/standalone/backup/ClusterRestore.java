@@ -1,10 +1,10 @@
 package io.culver.standalone.backup;
 
 import io.culver.file.PrivateFiles;
-import io.culver.mailbox.restore.RestoredStore;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
+import io.culver.node.backup.RestoredStore;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.culver.standalone.command;
 
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.StoredFile;
-import io.culver.operations.grpc.OperationsClient;
+import io.culver.node.api.Operation;
+import io.culver.node.api.StoredFile;
+import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,14 +24,15 @@ final class Background {
     }
 
     /** Returns the exit code. */
-    static int start(Operation<?> operation, CommandSpec command) {
+    static int start(Operation<?, ?> operation, CommandSpec command) {
         try (AdministrationClient connection = RunningService.connect(command)) {
             return start(new OperationsClient(connection.channel()), operation, command);
         }
     }
 
     /** The same for an operation that reads a file, which is uploaded first. */
-    static int start(Path file, Function<StoredFile, Operation<?>> operation, CommandSpec command)
+    static int start(
+            Path file, Function<StoredFile, Operation<?, ?>> operation, CommandSpec command)
             throws IOException {
         try (AdministrationClient connection = RunningService.connect(command);
                 InputStream octets = Files.newInputStream(file)) {
@@ -43,7 +44,7 @@ final class Background {
         }
     }
 
-    static int start(OperationsClient client, Operation<?> operation, CommandSpec command) {
+    static int start(OperationsClient client, Operation<?, ?> operation, CommandSpec command) {
         if (!operation.isTask()) {
             throw new ParameterException(
                     command.commandLine(), "This is no long work: leave out " + OPTION);

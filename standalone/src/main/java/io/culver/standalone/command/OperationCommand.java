@@ -3,22 +3,22 @@ package io.culver.standalone.command;
 import io.culver.model.GroupName;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptText;
-import io.culver.operations.account.SetPassword;
-import io.culver.operations.api.Argument;
-import io.culver.operations.api.AsksForPassword;
-import io.culver.operations.api.Field;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.OperationType;
-import io.culver.operations.api.Output;
-import io.culver.operations.api.Paged;
-import io.culver.operations.api.Pages;
-import io.culver.operations.api.StoredFile;
-import io.culver.operations.api.TextForms;
-import io.culver.operations.api.Warns;
-import io.culver.operations.api.WrongUsage;
-import io.culver.operations.file.DeleteFile;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.sieve.CheckScript;
+import io.culver.node.account.SetPassword;
+import io.culver.node.api.Argument;
+import io.culver.node.api.AsksForPassword;
+import io.culver.node.api.Field;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Pages;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.TextForms;
+import io.culver.node.api.Warns;
+import io.culver.node.api.WrongUsage;
+import io.culver.node.file.DeleteFile;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.sieve.CheckScript;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
 import java.io.ByteArrayOutputStream;
@@ -187,7 +187,7 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     /** Names wrong arguments without a running service. */
-    private List<Operation<?>> checked() {
+    private List<Operation<?, ?>> checked() {
         try {
             return operations(_ -> UNSENT);
         } catch (WrongUsage wrong) {
@@ -205,11 +205,11 @@ final class OperationCommand implements Callable<Integer>, Output {
         }
     }
 
-    private <R extends Record> void run(OperationsClient client, Operation<R> operation) {
+    private <R extends Record> void run(OperationsClient client, Operation<?, R> operation) {
         if (type.description().reportsProgress()) {
             client.follow(operation, it -> operation.print(it, this));
         } else if (operation.streamed().isPresent()) {
-            Operation<R> streamed = operation.streamed().get();
+            Operation<?, R> streamed = operation.streamed().get();
             operation.print(
                     Pages.joined(
                             OperationType.resultOf(operation),
@@ -229,7 +229,7 @@ final class OperationCommand implements Callable<Integer>, Output {
     }
 
     /** One, or one for each value of an argument that repeats. */
-    private List<Operation<?>> operations(Function<Path, StoredFile> files) {
+    private List<Operation<?, ?>> operations(Function<Path, StoredFile> files) {
         List<Field> fields = type.arguments();
         List<List<?>> values = new ArrayList<>();
         int repeated = -1;
@@ -240,7 +240,7 @@ final class OperationCommand implements Callable<Integer>, Output {
         if (repeated < 0) {
             return List.of(type.with(values));
         }
-        List<Operation<?>> operations = new ArrayList<>();
+        List<Operation<?, ?>> operations = new ArrayList<>();
         for (Object each : values.get(repeated)) {
             values.set(repeated, List.of(each));
             operations.add(type.with(values));

@@ -1,9 +1,9 @@
 package io.culver.standalone.command;
 
-import io.culver.operations.api.StoredFile;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.task.ShowTask;
-import io.culver.operations.task.Task;
+import io.culver.node.api.StoredFile;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.task.ShowTask;
+import io.culver.node.task.Task;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.transfer.grpc.PackedAccount;

@@ -1,6 +1,6 @@
 package io.culver.standalone.config;
 
-import io.culver.operations.account.PasswordRules;
+import io.culver.node.account.PasswordRules;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
 

@@ -1,25 +1,20 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.grpc.AdministrationToken;
-import io.culver.operations.OperationService;
-import io.culver.operations.api.Surroundings;
-import io.culver.operations.sieve.RelaySetting;
-import io.culver.proto.routing.Nodes;
-import io.culver.sieve.SieveLanguage;
+import io.culver.node.MailboxNode;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
-import io.culver.standalone.config.Settings;
 import io.grpc.Channel;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The services for the operator's commands. Other processes of this machine find their port and
@@ -31,42 +26,29 @@ final class Administration {
     private final Executor threads;
     private final Closers ownClosers = new Closers();
     private final Closers closers;
-    private final OperationService operations;
+    private final MailboxNode node;
     private Optional<Channel> own = Optional.empty();
 
     /**
-     * Creates the services.
+     * Creates the node and its services.
      *
-     * @param search the nodes of the search service
-     * @param mailbox the mailbox nodes; absent in a process with all roles
+     * @param factory gets the channel by which the node calls these services
      */
-    Administration(
-            ProcessParts process, MailboxService service, Nodes search, Optional<Nodes> mailbox)
+    Administration(ProcessParts process, Function<Supplier<Channel>, MailboxNode> factory)
             throws IOException {
-        this.closers = process.closers();
-        this.token =
+        closers = process.closers();
+        node = closers.add(factory.apply(this::own));
+        closers.add(ownClosers);
+        closers.add(node::stop);
+        token =
                 AdministrationToken.create(
                         new AdministrationFiles(process.data()).token(), process.random());
-        this.threads = service.threads();
-        Settings settings = process.settings();
-        closers.add(ownClosers);
-        operations =
-                closers.add(
-                        new OperationService(
-                                service,
-                                new Surroundings(process.data(), this::own, search, mailbox),
-                                List.of(
-                                        settings.http().outsideAddresses(),
-                                        new RelaySetting(!settings.lmtp().relay().isEmpty()),
-                                        settings.throttle().limits(),
-                                        settings.accounts().passwordRules(),
-                                        new SieveLanguage(settings.filters().limits()))));
-        services = new ArrayList<>(service.administrationServices(token, search));
-        services.add(operations.forOperator(token));
+        threads = node.core().threads();
+        services = node.administrationServices(token);
     }
 
-    OperationService operations() {
-        return operations;
+    MailboxNode node() {
+        return node;
     }
 
     /** Made when it is first needed, and closed after the operations that use it. */

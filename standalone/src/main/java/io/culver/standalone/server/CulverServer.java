@@ -4,7 +4,7 @@ import io.culver.file.PrivateFiles;
 import io.culver.imap.ImapFrontend;
 import io.culver.lmtp.LmtpFrontend;
 import io.culver.model.Version;
-import io.culver.operations.api.Services;
+import io.culver.node.MailboxNode;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
@@ -192,9 +192,9 @@ public final class CulverServer implements AutoCloseable {
         return mailbox.administration();
     }
 
-    /** What the operator's operations work on, if this process runs them. */
-    public Optional<Services> operations() {
-        return mailbox.operations();
+    /** The mailbox node, if this process is one. */
+    public Optional<MailboxNode> node() {
+        return mailbox.node();
     }
 
     MeterRegistry meters() {

@@ -2,18 +2,22 @@ package io.culver.standalone.server;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.history.Countries;
-import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
-import io.culver.mailbox.objects.access.ObjectsConfig;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
-import io.culver.operations.api.Services;
+import io.culver.node.MailboxNode;
+import io.culver.node.NodeSettings;
+import io.culver.node.api.Surroundings;
+import io.culver.node.objects.access.ObjectsConfig;
+import io.culver.node.sieve.RelaySetting;
 import io.culver.proto.routing.NamedNodes;
 import io.culver.proto.routing.Nodes;
 import io.culver.proto.trust.ProcessRole;
+import io.culver.sieve.SieveLanguage;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.administration.AdministrationFiles;
 import io.culver.standalone.config.ConfigurationException;
@@ -23,13 +27,10 @@ import io.culver.standalone.config.Settings;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
-import io.grpc.ServerServiceDefinition;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Optional;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
@@ -47,8 +48,8 @@ final class MailboxRole {
         this.tracing = process.tracing();
     }
 
-    Optional<Services> operations() {
-        return administration.map(it -> it.operations().services());
+    Optional<MailboxNode> node() {
+        return administration.map(Administration::node);
     }
 
     /** Starts a node that other processes call. */
@@ -63,19 +64,30 @@ final class MailboxRole {
         HandoverSettings times = settings.handover();
         Nodes nodes = services.mailbox();
         var peers = new PeerNodes(nodes, it -> Addresses.isHere(it, address), process.threads());
-        MailboxService service = service(new SearchServiceClient(search), peers);
+        var started =
+                new Administration(
+                        process,
+                        own ->
+                                open(
+                                        new SearchServiceClient(search),
+                                        peers,
+                                        new Surroundings(
+                                                process.data(),
+                                                own,
+                                                search.nodes(),
+                                                Optional.of(nodes))));
+        MailboxNode node = started.node();
         var membership =
-                new Membership(times, service.accountsInUse(), nodes, peers, process.meters());
-        Administration started =
-                new Administration(process, service, search.nodes(), Optional.of(nodes));
+                new Membership(times, node.core().accountsInUse(), nodes, peers, process.meters());
+
         process.warmUp();
         Server server =
                 GrpcServers.network(
                         address,
                         credentials,
-                        trust.guarding(membership.beside(services(service, started))),
-                        service.threads());
-        closers.add(GrpcServers.closing(server, service::leave, membership::end));
+                        trust.guarding(membership.beside(tracing.serving(node.services()))),
+                        node.core().threads());
+        closers.add(GrpcServers.closing(server, node::leave, membership::end));
         closers.add(membership.join());
         process.listens("mailbox", address);
         start(started);
@@ -83,45 +95,69 @@ final class MailboxRole {
 
     /** Starts a service that only this process calls, by an in-process channel of this name. */
     void startInProcess(String name, Nodes search) throws IOException {
-        MailboxService service = service(new SearchServiceClient(search), Peers.NONE);
-        Administration started = new Administration(process, service, search, Optional.empty());
+        var started =
+                new Administration(
+                        process,
+                        own ->
+                                open(
+                                        new SearchServiceClient(search),
+                                        Peers.NONE,
+                                        new Surroundings(
+                                                process.data(), own, search, Optional.empty())));
+        MailboxNode node = started.node();
         Server server =
                 GrpcServers.inProcess(
                         name,
-                        services(service, started),
+                        tracing.serving(node.services()),
                         new LocalCallThreads(
                                 EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
-                                service.threads()));
+                                node.core().threads()));
         closers.add(GrpcServers.closing(server));
         start(started);
     }
 
-    private MailboxService service(SearchServiceClient search, Peers peers) {
+    private MailboxNode open(SearchServiceClient search, Peers peers, Surroundings surroundings) {
+        Optional<ObjectsConfig> objects = Buckets.open(settings.objects(), process.clock());
+        objects.ifPresent(it -> it.buckets().forEach(closers::add));
         MailboxServiceConfig config = config();
+        NodeSettings ofTopics = ofTopics();
         Store store = closers.add(Stores.open(settings, tracing.telemetry(), process.meters()));
         process.management()
                 .decide(
                         Management.STORE,
                         new StoreProbe(
                                 it -> store.accounts().directory().find(it), process.threads()));
-        return closers.add(
-                new MailboxService(
-                        config,
-                        store,
-                        search,
+        return MailboxNode.open(
+                config,
+                ofTopics,
+                store,
+                objects,
+                search,
+                Identities.of(settings, process.clock(), closers),
+                NodeEnvironment.of(
                         peers,
-                        Identities.of(settings, process.clock(), closers),
                         process.clock(),
                         process.random(),
                         process.meters(),
-                        tracing.tracer()));
+                        tracing.tracer()),
+                surroundings);
+    }
+
+    private NodeSettings ofTopics() {
+        return new NodeSettings(
+                settings.expiry().periods(),
+                SpamFilters.open(settings.spam()),
+                settings.http().outsideAddresses(),
+                settings.throttle().limits(),
+                settings.accounts().passwordRules(),
+                new SieveLanguage(settings.filters().limits()),
+                new RelaySetting(!settings.lmtp().relay().isEmpty()));
     }
 
     private MailboxServiceConfig config() {
         MailboxSettings mailbox = settings.mailbox();
         QuotaLimits quota = settings.quota().limits();
-        Optional<ObjectsConfig> objects = Buckets.open(settings.objects(), process.clock());
-        objects.ifPresent(it -> it.buckets().forEach(closers::add));
+
         try {
             var accounts =
                     new AccountsConfig(
@@ -138,10 +174,7 @@ final class MailboxRole {
                     mailbox.retention(),
                     mailbox.sweptAccountsPerSecond(),
                     mailbox.scannedMessages(),
-                    quota,
-                    objects,
-                    settings.expiry().periods(),
-                    SpamFilters.open(settings.spam()));
+                    quota);
         } catch (IllegalArgumentException wrong) {
             throw new ConfigurationException("culver.mailbox: " + wrong.getMessage(), wrong);
         }
@@ -158,20 +191,13 @@ final class MailboxRole {
         }
     }
 
-    /** The services for other processes. */
-    private List<ServerServiceDefinition> services(MailboxService service, Administration started) {
-        var all = new ArrayList<>(service.services());
-        all.add(started.operations().forFrontEnds());
-        return tracing.serving(all);
-    }
-
     private void start(Administration started) throws IOException {
         var files = new AdministrationFiles(process.data());
         InetSocketAddress address =
                 Addresses.of(
                         "culver.administration", "127.0.0.1", settings.administration().port());
         started.listen(address, files);
-        started.operations().start();
+        started.node().start();
         administration = Optional.of(started);
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.file.PrivateFiles;
-import io.culver.mailbox.restore.DeletionsMeanwhile;
+import io.culver.node.backup.DeletionsMeanwhile;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

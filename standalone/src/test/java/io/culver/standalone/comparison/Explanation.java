@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The intended differences from Dovecot. docs/moving-in/beside-dovecot.md has a paragraph about each. */
+/**
+ * The intended differences from Dovecot. docs/moving-in/beside-dovecot.md has a paragraph about
+ * each.
+ */
 enum Explanation {
     /** Dovecot removes spaces within some values, and keeps them at the end of others. */
     WHITE_SPACE {

@@ -5,20 +5,20 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
-import io.culver.operations.access.AddAdministrator;
-import io.culver.operations.account.AddAccounts;
-import io.culver.operations.account.ChangeAlias;
-import io.culver.operations.account.ChangeQuota;
-import io.culver.operations.account.QuotaAmount;
-import io.culver.operations.account.SetPassword;
-import io.culver.operations.account.Switch;
-import io.culver.operations.api.TextForms;
-import io.culver.operations.domain.AddDomain;
-import io.culver.operations.login.AddAppPassword;
-import io.culver.operations.login.SetSecondFactor;
-import io.culver.operations.mailbox.Grantee;
-import io.culver.operations.mailbox.RightLetters;
-import io.culver.operations.mailbox.ShareMailbox;
+import io.culver.node.access.AddAdministrator;
+import io.culver.node.account.AddAccounts;
+import io.culver.node.account.ChangeAlias;
+import io.culver.node.account.ChangeQuota;
+import io.culver.node.account.QuotaAmount;
+import io.culver.node.account.SetPassword;
+import io.culver.node.account.Switch;
+import io.culver.node.api.TextForms;
+import io.culver.node.domain.AddDomain;
+import io.culver.node.login.AddAppPassword;
+import io.culver.node.login.SetSecondFactor;
+import io.culver.node.mailbox.Grantee;
+import io.culver.node.mailbox.RightLetters;
+import io.culver.node.mailbox.ShareMailbox;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;
@@ -118,7 +118,7 @@ final class Office {
             var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
         }
         // An operator cannot give such a name; LDAP and earlier versions can.
-        var _ = server.operations().orElseThrow().accounts().findOrAdd(MALLORY);
+        var _ = server.node().orElseThrow().core().accounts().accounts().findOrAdd(MALLORY);
         var _ = operator.run(SetPassword.of(MALLORY, Secret.of(PASSWORD)));
         var _ = operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
         var _ =

@@ -242,7 +242,7 @@ class HttpApiTest {
                         .get("id")
                         .asText();
         String login = api.logIn("gone", ServedApi.PASSWORD);
-        Registry registry = api.server.operations().orElseThrow().get(Registry.class);
+        Registry registry = api.server.node().orElseThrow().core().accounts().store().registry();
         assertEquals(1, registry.list("console/" + id, "", 9).size());
 
         api.call(token, "account delete", "account", "gone").ok();

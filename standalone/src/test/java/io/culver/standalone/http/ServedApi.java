@@ -9,12 +9,12 @@ import io.culver.http.api.Route;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.operations.Operations;
-import io.culver.operations.access.AddAdministrator;
-import io.culver.operations.access.LogIn;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.TextForms;
-import io.culver.operations.grpc.OperationsClient;
+import io.culver.node.Operations;
+import io.culver.node.access.AddAdministrator;
+import io.culver.node.access.LogIn;
+import io.culver.node.api.Operation;
+import io.culver.node.api.TextForms;
+import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
@@ -81,7 +81,7 @@ final class ServedApi implements AutoCloseable {
         administration = server.administration().orElseThrow();
     }
 
-    <R extends Record> R run(Operation<R> operation) {
+    <R extends Record> R run(Operation<?, R> operation) {
         return new OperationsClient(administration.channel()).run(operation);
     }
 

@@ -3,8 +3,8 @@ package io.culver.standalone.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.operations.Operations;
-import io.culver.operations.api.OperationType;
+import io.culver.node.Operations;
+import io.culver.node.api.OperationType;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;

@@ -3,10 +3,8 @@ package io.culver.standalone.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
-import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.file.PrivateFiles;
-import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -100,16 +98,18 @@ final class Site implements AutoCloseable {
     }
 
     Optional<AccountId> idOf(String name) {
-        return server.operations()
+        return server.node()
                 .orElseThrow()
-                .get(AccountDirectory.class)
+                .core()
+                .accounts()
+                .store()
+                .directory()
                 .find(new LoginName(name))
                 .map(DirectoryEntry::account);
     }
 
     boolean acceptsChanges(AccountId id) {
-        return server.operations().orElseThrow().get(AccountOwners.class).status(id)
-                == Head.Status.OPEN;
+        return server.node().orElseThrow().core().mail().owners().status(id) == Head.Status.OPEN;
     }
 
     List<Expected> all(boolean areDeleted) {

@@ -4,11 +4,11 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.model.Network;
-import io.culver.operations.api.Operation;
-import io.culver.operations.dialogue.ListDialogues;
-import io.culver.operations.dialogue.StartDialogue;
-import io.culver.operations.dialogue.StopDialogue;
-import io.culver.operations.grpc.OperationsClient;
+import io.culver.node.api.Operation;
+import io.culver.node.dialogue.ListDialogues;
+import io.culver.node.dialogue.StartDialogue;
+import io.culver.node.dialogue.StopDialogue;
+import io.culver.node.grpc.OperationsClient;
 import io.culver.proto.trust.ProcessRole;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
@@ -76,7 +76,7 @@ class ClusterDialogueTest {
         assertEquals(List.of(), run(second, new ListDialogues()).dialogues());
     }
 
-    private <R extends Record> R run(int node, Operation<R> operation) {
+    private <R extends Record> R run(int node, Operation<?, R> operation) {
         try (var client = AdministrationClient.open(data(ProcessRole.MAILBOX, node))) {
             return new OperationsClient(client.channel()).run(operation);
         }

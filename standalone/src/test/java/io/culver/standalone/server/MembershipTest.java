@@ -8,6 +8,7 @@ import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.store.Store;
@@ -217,13 +218,15 @@ class MembershipTest {
                                 0,
                                 QuotaLimits.NONE),
                         store,
+                        Optional.empty(),
                         new SearchServiceClient(Nodes.one(search)),
-                        peers,
                         IdentitySources.NONE,
-                        Clock.systemUTC(),
-                        new SecureRandom(),
-                        meters,
-                        TracerProvider.noop().get("test"));
+                        NodeEnvironment.of(
+                                peers,
+                                Clock.systemUTC(),
+                                new SecureRandom(),
+                                meters,
+                                TracerProvider.noop().get("test")));
         parts.add(service);
         var times = new HandoverSettings(joinTime, LONG);
         var membership = new Membership(times, service.accountsInUse(), nodes, peers, meters);

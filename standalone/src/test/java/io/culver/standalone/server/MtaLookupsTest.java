@@ -63,8 +63,10 @@ class MtaLookupsTest {
         }
         // An operator cannot give this name; LDAP can.
         var _ =
-                server.operations()
+                server.node()
                         .orElseThrow()
+                        .core()
+                        .accounts()
                         .accounts()
                         .findOrAdd(new LoginName("ada,eve@example.org"));
         assertEquals(

@@ -145,7 +145,10 @@ class ServiceTlsTest {
         }
     }
 
-    /** Each process can call those that are a step ahead or behind, as docs/operating/upgrading.md says. */
+    /**
+     * Each process can call those that are a step ahead or behind, as docs/operating/upgrading.md
+     * says.
+     */
     @Test
     void aClusterIsEncryptedInThreeSteps() throws IOException, InterruptedException {
         TrustedProcesses cluster = TrustedProcesses.in(folder, now);

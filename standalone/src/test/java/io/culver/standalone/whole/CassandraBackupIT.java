@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two accounts
- * have their mail in a bucket.
+ * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two
+ * accounts have their mail in a bucket.
  */
 @Proof(group = ProofGroup.CASSANDRA, minutes = 5)
 class CassandraBackupIT {

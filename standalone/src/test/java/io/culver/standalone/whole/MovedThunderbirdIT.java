@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * An account moves from an embedded store to Cassandra while Thunderbird has it open, as {@code
- * docs/moving-in/between-culvers.md} describes it. Thunderbird goes on with the new server, and loads only new mail.
+ * docs/moving-in/between-culvers.md} describes it. Thunderbird goes on with the new server, and
+ * loads only new mail.
  */
 @Proof(group = ProofGroup.CLIENTS, minutes = 2)
 class MovedThunderbirdIT {

@@ -24,7 +24,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Culver and Postfix as {@code docs/integrating/postfix.md} sets them up, but with other ports and directories.
+ * Culver and Postfix as {@code docs/integrating/postfix.md} sets them up, but with other ports and
+ * directories.
  */
 final class PostfixPage {
     static final String ADA = "ada@example.org";

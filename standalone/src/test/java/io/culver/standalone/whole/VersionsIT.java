@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.operations.account.AddAccounts;
-import io.culver.operations.cluster.ShowCluster;
+import io.culver.node.account.AddAccounts;
+import io.culver.node.cluster.ShowCluster;
 import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.command.ErrorText;

@@ -1,6 +1,6 @@
 package io.culver.http.console.frame;
 
-import io.culver.operations.api.TextForms;
+import io.culver.node.api.TextForms;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

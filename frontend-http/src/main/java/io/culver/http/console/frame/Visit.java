@@ -10,14 +10,14 @@ import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.operations.access.ShowCaller;
-import io.culver.operations.account.ShowAccount;
-import io.culver.operations.api.Description;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.OperationType;
-import io.culver.operations.api.Right;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.login.ShowSecondFactor;
+import io.culver.node.access.ShowCaller;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.Right;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.login.ShowSecondFactor;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -120,12 +120,12 @@ public final class Visit {
         return failure;
     }
 
-    public <R extends Record> R run(Operation<R> operation) {
+    public <R extends Record> R run(Operation<?, R> operation) {
         return client.run(operation);
     }
 
     /** For logins: a token that has ended would fail the call. */
-    public <R extends Record> R runWithoutToken(Operation<R> operation) {
+    public <R extends Record> R runWithoutToken(Operation<?, R> operation) {
         return backend.client(request, Optional.empty()).run(operation);
     }
 
@@ -165,13 +165,13 @@ public final class Visit {
     }
 
     /** Whether a page about the account offers this operation. The mailbox node decides again. */
-    public boolean may(Class<? extends Operation<?>> operation) {
+    public boolean may(Class<? extends Operation<?, ?>> operation) {
         return (isOwn() && new OperationType(operation).description().users())
                 || administers(operation);
     }
 
     /** Whether the caller's rights as an administrator cover this operation. */
-    public boolean administers(Class<? extends Operation<?>> operation) {
+    public boolean administers(Class<? extends Operation<?, ?>> operation) {
         Description description = new OperationType(operation).description();
         return has(description.right() == Right.TOKEN ? Right.LOOKUP : description.right())
                 && (description.reads() || !caller.orElseThrow().readOnly());

@@ -3,8 +3,8 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
-import io.culver.operations.cluster.ClusterState;
-import io.culver.operations.cluster.ShowCluster;
+import io.culver.node.cluster.ClusterState;
+import io.culver.node.cluster.ShowCluster;
 import java.util.List;
 import java.util.Map;
 

@@ -1,24 +1,24 @@
 package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Visit;
-import io.culver.operations.access.ListAdministrators;
-import io.culver.operations.account.ShowAccount;
-import io.culver.operations.api.Operation;
-import io.culver.operations.cluster.ShowCluster;
-import io.culver.operations.domain.ListDomains;
-import io.culver.operations.listing.FindAccounts;
-import io.culver.operations.listing.ListAccounts;
-import io.culver.operations.login.ListAppPasswords;
-import io.culver.operations.login.ListLogins;
-import io.culver.operations.login.ShowSecondFactor;
-import io.culver.operations.mailbox.ListShares;
-import io.culver.operations.past.ComparePast;
-import io.culver.operations.past.ListMissing;
-import io.culver.operations.past.ShowHistory;
-import io.culver.operations.past.ShowStory;
-import io.culver.operations.sieve.ListRules;
-import io.culver.operations.sieve.ShowAbsence;
-import io.culver.operations.task.ListTasks;
+import io.culver.node.access.ListAdministrators;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.api.Operation;
+import io.culver.node.cluster.ShowCluster;
+import io.culver.node.domain.ListDomains;
+import io.culver.node.listing.FindAccounts;
+import io.culver.node.listing.ListAccounts;
+import io.culver.node.login.ListAppPasswords;
+import io.culver.node.login.ListLogins;
+import io.culver.node.login.ShowSecondFactor;
+import io.culver.node.mailbox.ListShares;
+import io.culver.node.past.ComparePast;
+import io.culver.node.past.ListMissing;
+import io.culver.node.past.ShowHistory;
+import io.culver.node.past.ShowStory;
+import io.culver.node.sieve.ListRules;
+import io.culver.node.sieve.ShowAbsence;
+import io.culver.node.task.ListTasks;
 import java.util.List;
 
 /** The pages that a caller may use. */
@@ -27,7 +27,7 @@ public final class Menu {
     public record Entry(String key, String link, boolean isCurrent) {}
 
     /** A page, and the operation without which it would be empty. */
-    private record Item(String name, Class<? extends Operation<?>> reads) {}
+    private record Item(String name, Class<? extends Operation<?, ?>> reads) {}
 
     private static final List<Item> ACCOUNT =
             List.of(

@@ -7,19 +7,19 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Response;
 import io.culver.model.MailException;
-import io.culver.operations.account.AddAccounts;
-import io.culver.operations.account.FileOutcome;
-import io.culver.operations.api.Operation;
-import io.culver.operations.api.RecordJson;
-import io.culver.operations.api.StoredFile;
-import io.culver.operations.grpc.OperationsClient;
-import io.culver.operations.past.Recovery;
-import io.culver.operations.task.AwaitTask;
-import io.culver.operations.task.CancelTask;
-import io.culver.operations.task.ListTasks;
-import io.culver.operations.task.ShowTask;
-import io.culver.operations.task.Task;
-import io.culver.operations.task.TaskState;
+import io.culver.node.account.AddAccounts;
+import io.culver.node.account.FileOutcome;
+import io.culver.node.api.Operation;
+import io.culver.node.api.RecordJson;
+import io.culver.node.api.StoredFile;
+import io.culver.node.grpc.OperationsClient;
+import io.culver.node.past.Recovery;
+import io.culver.node.task.AwaitTask;
+import io.culver.node.task.CancelTask;
+import io.culver.node.task.ListTasks;
+import io.culver.node.task.ShowTask;
+import io.culver.node.task.Task;
+import io.culver.node.task.TaskState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +48,11 @@ public final class TasksPage {
     private TasksPage() {}
 
     /** Starts work on the page's account, and leads to its progress. */
-    static Response start(Visit visit, Operation<?> operation) {
+    static Response start(Visit visit, Operation<?, ?> operation) {
         return Response.seeOther(visit.link("/tasks/show", "task", run(visit, operation)));
     }
 
-    static long run(Visit visit, Operation<?> operation) {
+    static long run(Visit visit, Operation<?, ?> operation) {
         long task = visit.client().start(operation);
         try {
             var _ = visit.run(new AwaitTask(task, Optional.of(QUICK_SECONDS)));

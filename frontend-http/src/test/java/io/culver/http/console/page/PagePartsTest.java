@@ -8,7 +8,7 @@ import io.culver.http.console.text.Words;
 import io.culver.http.web.Request;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
-import io.culver.operations.account.QuotaAmount;
+import io.culver.node.account.QuotaAmount;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

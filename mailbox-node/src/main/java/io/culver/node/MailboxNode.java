@@ -1,0 +1,283 @@
+package io.culver.node;
+
+import io.culver.accounts.source.IdentitySources;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.store.Store;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.account.AccountTopic;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.Surroundings;
+import io.culver.node.api.Topic;
+import io.culver.node.backup.BackupTopic;
+import io.culver.node.cluster.ClusterTopic;
+import io.culver.node.dialogue.DialogueTopic;
+import io.culver.node.domain.DomainTopic;
+import io.culver.node.earlier.EarlierTopic;
+import io.culver.node.event.EventTopic;
+import io.culver.node.expiry.ExpiryTopic;
+import io.culver.node.file.FileTopic;
+import io.culver.node.group.GroupTopic;
+import io.culver.node.grpc.OperationsGrpcService;
+import io.culver.node.listing.ListingTopic;
+import io.culver.node.login.LoginTopic;
+import io.culver.node.mailbox.MailboxTopic;
+import io.culver.node.objects.ObjectStorage;
+import io.culver.node.objects.ObjectsTopic;
+import io.culver.node.objects.access.ObjectsConfig;
+import io.culver.node.past.PastTopic;
+import io.culver.node.past.history.SupportConsent;
+import io.culver.node.sieve.SieveTopic;
+import io.culver.node.spam.SpamTopic;
+import io.culver.node.task.TaskTopic;
+import io.culver.node.transfer.TransferTopic;
+import io.culver.node.upkeep.UpkeepTopic;
+import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A mailbox node: the core, and the topics around it. ADR 0068 */
+public final class MailboxNode implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(MailboxNode.class);
+
+    /** All topics. A topic that others need is a field of the node; any other is created here. */
+    static final List<Listed<?>> TOPICS =
+            List.of(
+                    topic(Commands.none(), it -> it.backups),
+                    topic(ObjectsTopic.COMMANDS, it -> it.objects),
+                    topic(EventTopic.COMMANDS, it -> it.events),
+                    topic(AccessTopic.COMMANDS, it -> it.access),
+                    topic(FileTopic.COMMANDS, it -> it.files),
+                    topic(TaskTopic.COMMANDS, it -> it.tasks),
+                    topic(PastTopic.COMMANDS, it -> it.past),
+                    topic(ExpiryTopic.COMMANDS, it -> it.expiry),
+                    topic(ListingTopic.COMMANDS, it -> it.listing),
+                    topic(TransferTopic.COMMANDS, it -> it.transfers),
+                    topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
+                    topic(
+                            DomainTopic.COMMANDS,
+                            it -> DomainTopic.of(it.core, it.access, it.events.receivers())),
+                    topic(GroupTopic.COMMANDS, it -> new GroupTopic(it.access.access())),
+                    topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
+                    topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
+                    topic(SieveTopic.COMMANDS, MailboxNode::newSieveTopic),
+                    topic(
+                            UpkeepTopic.COMMANDS,
+                            it -> UpkeepTopic.of(it.core, it.process.search(), it.listing)),
+                    topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
+                    topic(
+                            ClusterTopic.COMMANDS,
+                            it -> ClusterTopic.of(it.core, it.process, it.tasks, it.objects)),
+                    topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),
+                    topic(
+                            Commands.none(),
+                            it ->
+                                    EarlierTopic.of(
+                                            it.core, it.past, it.backups, it.process.search())));
+
+    /** The operations of a topic, and how a node gets the topic. */
+    record Listed<T extends Topic>(Commands<T> commands, Function<MailboxNode, T> factory) {
+        void addTo(MailboxNode node) {
+            node.add(commands, factory.apply(node));
+        }
+    }
+
+    private final NodeSettings settings;
+    private final Surroundings process;
+    private final MailboxService core;
+    private final Dispatcher dispatcher;
+    private final BackupTopic backups;
+    private final ObjectsTopic objects;
+    private final EventTopic events;
+    private final AccessTopic access;
+    private final FileTopic files;
+    private final TaskTopic tasks;
+    private final PastTopic past;
+    private final ExpiryTopic expiry;
+    private final ListingTopic listing;
+    private final TransferTopic transfers;
+    private final List<Topic> topics = new ArrayList<>();
+    private final AtomicBoolean isStopped = new AtomicBoolean();
+
+    /** Creates the topics around a core without buckets, which is closed with the node. */
+    public MailboxNode(MailboxService core, NodeSettings settings, Surroundings process) {
+        this(core, Optional.empty(), settings, process);
+    }
+
+    private MailboxNode(
+            MailboxService core,
+            Optional<ObjectStorage> buckets,
+            NodeSettings settings,
+            Surroundings process) {
+        this.core = core;
+        this.settings = settings;
+        this.process = process;
+        dispatcher =
+                new Dispatcher(core.accounts().accounts(), core.accounts().store().directory());
+        var consent = new SupportConsent(core.mail().owners(), core.node().clock());
+
+        backups = BackupTopic.of(core, buckets);
+        objects = ObjectsTopic.of(core, buckets);
+        events = EventTopic.of(core, settings.outside());
+        access =
+                AccessTopic.of(
+                        core,
+                        events.receivers(),
+                        it -> consent.until(it).isPresent(),
+                        settings.throttle());
+        files = FileTopic.of(core);
+        tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
+        past = PastTopic.of(core, access, consent);
+        expiry = ExpiryTopic.of(core, settings.standardExpiry());
+        listing = ListingTopic.of(core, access);
+        transfers =
+                TransferTopic.of(
+                        core, files.files(), process, settings.outside(), settings.sieve());
+        TOPICS.forEach(it -> it.addTo(this));
+    }
+
+    /**
+     * Creates the core and its topics. Fails with {@link UnusableStoreException} if the store and
+     * the buckets do not belong together.
+     *
+     * @param store closed by the caller, after the node
+     * @param objects absent if old mail stays in the store
+     * @param identities closed by the caller, after the node
+     */
+    public static MailboxNode open(
+            MailboxServiceConfig config,
+            NodeSettings settings,
+            Store store,
+            Optional<ObjectsConfig> objects,
+            TextSearch search,
+            IdentitySources identities,
+            NodeEnvironment node,
+            Surroundings process) {
+        Optional<ObjectStorage> buckets = ObjectsTopic.open(objects, store, node);
+        var core = new MailboxService(config, store, buckets, search, identities, node);
+        try {
+            return new MailboxNode(core, buckets, settings, process);
+        } catch (RuntimeException e) {
+            core.close();
+            throw e;
+        }
+    }
+
+    private static <T extends Topic> Listed<T> topic(
+            Commands<T> commands, Function<MailboxNode, T> factory) {
+        return new Listed<>(commands, factory);
+    }
+
+    private AccountTopic newAccountTopic() {
+        return AccountTopic.of(core, access, expiry.expiry(), transfers, settings.passwordRules());
+    }
+
+    private SieveTopic newSieveTopic() {
+        return SieveTopic.of(core, access, settings.sieve(), settings.relay());
+    }
+
+    /** Adds a topic. To be called before the node serves. */
+    public <T extends Topic> void add(Commands<T> commands, T topic) {
+        dispatcher.add(commands, topic);
+        topics.add(topic);
+    }
+
+    public MailboxService core() {
+        return core;
+    }
+
+    public Dispatcher dispatcher() {
+        return dispatcher;
+    }
+
+    public AccessTopic access() {
+        return access;
+    }
+
+    public TaskTopic tasks() {
+        return tasks;
+    }
+
+    public EventTopic events() {
+        return events;
+    }
+
+    /**
+     * The gRPC services for other processes. HTTP front ends pass on the tokens of their clients.
+     */
+    public List<ServerServiceDefinition> services() {
+        var all = new ArrayList<>(core.services());
+        all.add(core.serving(operations().forFrontEnds()));
+        return all;
+    }
+
+    /** The gRPC services for callers that know the operator's token. */
+    public List<ServerServiceDefinition> administrationServices(AdministrationToken token) {
+        List<BindableService> ofTopics =
+                topics.stream().flatMap(it -> it.operatorServices().stream()).toList();
+        var all = new ArrayList<>(core.administrationServices(token, ofTopics));
+        all.add(core.serving(operations().forOperator(token)));
+        return all;
+    }
+
+    private OperationsGrpcService operations() {
+        return new OperationsGrpcService(
+                dispatcher, access, files.files(), tasks, core.node().streaming());
+    }
+
+    /** Starts the work in the background. To be called once the node's own services respond. */
+    public void start() {
+        topics.forEach(Topic::start);
+        topics.forEach(it -> it.rounds().forEach(core.node().rounds()::start));
+        core.startSweeping();
+    }
+
+    /** Asks the clients of streams to use another node. To be called before the servers stop. */
+    public void leave() {
+        core.leave();
+        topics.forEach(Topic::leave);
+    }
+
+    /**
+     * As {@link Topic#stop}. To be called before the channel {@link Surroundings#own} is closed.
+     */
+    public void stop() {
+        if (!isStopped.getAndSet(true)) {
+            endEach(Topic::stop);
+        }
+    }
+
+    /** To be called once the servers accept no more calls. */
+    @Override
+    public void close() {
+        stop();
+        core.node().threads().stopBackgroundWork();
+        endEach(Topic::close);
+        core.close();
+    }
+
+    /** A topic ends before the topics that it needs. */
+    private void endEach(Consumer<Topic> end) {
+        for (Topic topic : topics.reversed()) {
+            try {
+                end.accept(topic);
+            } catch (RuntimeException e) {
+                log.atWarn()
+                        .addKeyValue("topic", topic.getClass().getSimpleName())
+                        .setCause(e)
+                        .log("A topic did not stop cleanly");
+            }
+        }
+    }
+}

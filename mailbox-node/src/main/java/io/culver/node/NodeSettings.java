@@ -1,0 +1,39 @@
+package io.culver.node;
+
+import io.culver.model.login.ThrottleLimits;
+import io.culver.node.account.PasswordRules;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.expiry.ExpiryPeriods;
+import io.culver.node.sieve.RelaySetting;
+import io.culver.node.spam.SpamFilter;
+import io.culver.sieve.SieveLanguage;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The settings of the topics of a mailbox node.
+ *
+ * @param standardExpiry of accounts without settings of their own
+ * @param spamFilter learns what users move; closed with the node
+ * @param outside the addresses that receivers and imports may have
+ * @param throttle of logins to the console
+ */
+public record NodeSettings(
+        ExpiryPeriods standardExpiry,
+        Optional<SpamFilter> spamFilter,
+        OutsideAddresses outside,
+        ThrottleLimits throttle,
+        PasswordRules passwordRules,
+        SieveLanguage sieve,
+        RelaySetting relay) {
+    /** Without expiry, a spam filter and a relay. */
+    public static final NodeSettings STANDARD =
+            new NodeSettings(
+                    ExpiryPeriods.NEVER,
+                    Optional.empty(),
+                    new OutsideAddresses(List.of()),
+                    ThrottleLimits.STANDARD,
+                    PasswordRules.STANDARD,
+                    new SieveLanguage(),
+                    new RelaySetting(false));
+}

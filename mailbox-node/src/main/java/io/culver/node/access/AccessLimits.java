@@ -1,0 +1,26 @@
+package io.culver.node.access;
+
+import java.time.Duration;
+
+/** The bounds of administrators and of logins to the console. */
+public final class AccessLimits {
+    /** A login to the console ends after this long without a call. */
+    static final Duration IDLE = Duration.ofMinutes(15);
+
+    /** It ends after this long in any case: before the records of ended sessions are deleted. */
+    static final Duration LOGIN_AGE = Duration.ofHours(12);
+
+    /** How often its last call is stored. */
+    static final Duration TOUCH = Duration.ofMinutes(1);
+
+    /** Of one account or administrator; a further one ends the one that was idle longest. */
+    static final int LOGINS = 10;
+
+    /** Of one administrator, whose row each call reads. */
+    static final int DOMAINS = 500;
+
+    /** Changes of access that an account keeps. */
+    static final int TRAIL = 50;
+
+    private AccessLimits() {}
+}

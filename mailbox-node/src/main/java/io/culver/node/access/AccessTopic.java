@@ -1,0 +1,87 @@
+package io.culver.node.access;
+
+import io.culver.accounts.AccountService;
+import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.Peers;
+import io.culver.model.login.ThrottleLimits;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Topic;
+import io.culver.node.event.feed.Receivers;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/** Who may do what. */
+public record AccessTopic(
+        Access access,
+        Callers callers,
+        Administrators administrators,
+        ConsoleLogins logins,
+        PasswordCheck passwordCheck,
+        AccessTrail trail,
+        Receivers receivers,
+        Peers peers,
+        Clock clock)
+        implements Topic {
+    public static final Commands<AccessTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AddAdministrator.class,
+                            ListAdministrators.class,
+                            RemoveAdministrator.class,
+                            RenewToken.class,
+                            ShowCaller.class,
+                            ShowAccessTrail.class,
+                            LogIn.class,
+                            LogOut.class),
+                    Map.of(
+                            "administrator",
+                            "Adds and removes those who steer Culver over HTTP.",
+                            "caller",
+                            "Shows who calls."));
+
+    public static AccessTopic of(
+            MailboxService core, Receivers receivers, Consents consents, ThrottleLimits limits) {
+        AccountService accounts = core.accounts();
+        AccountStore store = accounts.store();
+        Clock clock = core.node().clock();
+        RandomGenerator random = core.node().random();
+        var administrators = new Administrators(store.registry(), clock, random);
+        var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
+        var trail = new AccessTrail(store.registry(), clock);
+        accounts.accounts()
+                .onAccessChange((account, change) -> {
+                    if (change == AccessChange.DELETED) {
+                        logins.forget(account);
+                    }
+                });
+        accounts.accounts().deletion().onErase(trail::forget);
+        return new AccessTopic(
+                new Access(
+                        store.directory(),
+                        accounts.forms(),
+                        administrators,
+                        accounts.actingUsers(),
+                        core.watches().sessions(),
+                        consents),
+                new Callers(administrators, logins, store.directory()),
+                administrators,
+                logins,
+                new PasswordCheck(
+                        accounts.throttle(),
+                        limits,
+                        accounts.authenticator(),
+                        accounts.loginHistory()),
+                trail,
+                receivers,
+                core.node().peers(),
+                clock);
+    }
+
+    public OwnPassword ownPassword() {
+        return new OwnPassword(passwordCheck);
+    }
+}

@@ -1,0 +1,115 @@
+package io.culver.node.access;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.peer.Capability;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import io.culver.node.api.WrongUsage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails with {@code ALREADY_EXISTS}. */
+@Description(
+        name = "administrator add",
+        right = Right.SYSTEM,
+        text = {
+            "Adds an administrator, and prints their token for HTTP. It is shown only now.",
+            "If an account has this name, its user gets the same rights in the console."
+        })
+public record AddAdministrator(
+        @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
+        @Argument(
+                        option = "--domain",
+                        label = "DOMAIN",
+                        text =
+                                "A domain in which the rights hold; can be repeated. Without any: all.")
+                List<DomainName> domains,
+        @Argument(
+                        option = "--support",
+                        text =
+                                "Only for support: finds people, shows logins and history, restores mail, ends sessions.")
+                boolean support,
+        @Argument(
+                        option = "--read-only",
+                        text = "May change nothing, and sees no senders, subjects or filters.")
+                boolean readOnly,
+        @Argument(option = "--expires", label = "TIME", text = "When the token and the rights end.")
+                Optional<Instant> expires,
+        @Argument(
+                        option = "--content",
+                        text =
+                                "With --read-only: may read what mail says, by events, filters and files.")
+                boolean content)
+        implements Operation<AccessTopic, AddAdministrator.Added> {
+    /**
+     * The new administrator.
+     *
+     * @param hasAccount whether the user of the account with this name has the rights, too
+     */
+    public record Added(Secret token, boolean hasAccount) {}
+
+    public AddAdministrator {
+        if (content && support) {
+            throw new WrongUsage("Support reads no mail: give either --support or --content");
+        }
+        domains = domains.stream().distinct().toList();
+        if (domains.size() > AccessLimits.DOMAINS) {
+            throw new IllegalArgumentException("at most " + AccessLimits.DOMAINS + " domains");
+        }
+    }
+
+    /** An administrator who has the right content only if they may make changes. */
+    public static AddAdministrator of(
+            LoginName name,
+            List<DomainName> domains,
+            boolean support,
+            boolean readOnly,
+            Optional<Instant> expires) {
+        return new AddAdministrator(name, domains, support, readOnly, expires, false);
+    }
+
+    boolean isWithoutContent() {
+        return readOnly && !support && !content;
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("add-administrator").withAccount(name);
+    }
+
+    @Override
+    public Added run(Call<AccessTopic> on) {
+        if (isWithoutContent()) {
+            on.topic()
+                    .peers()
+                    .require(
+                            Capability.TOKENS_WITHOUT_CONTENT,
+                            "A read-only administrator without --content");
+        }
+        Optional<AccountId> account = on.directory().find(name).map(DirectoryEntry::account);
+        return new Added(on.topic().administrators().add(this, account), account.isPresent());
+    }
+
+    @Override
+    public void print(Added added, Output out) {
+        out.note(
+                "administrator "
+                        + name
+                        + " added"
+                        + (added.hasAccount()
+                                ? "; the account of this name has the rights in the console"
+                                : ""));
+        out.line("%s", TextForms.format(added.token()));
+    }
+}

@@ -1,0 +1,134 @@
+package io.culver.node.access;
+
+import io.culver.accounts.store.GrantRecords;
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.SessionEnd;
+import io.culver.model.AccountId;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Table;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Logins to the console. They are rows, so that every node knows them and a logout ends them. */
+public final class ConsoleLogins {
+    /**
+     * A login as it is stored.
+     *
+     * @param caller the key of the caller
+     * @param credential what they logged in with; of an administrator's token, its hash
+     */
+    public record Login(
+            String tokenHash, String caller, String credential, Instant began, Instant used) {}
+
+    private final Registry registry;
+    private final GrantRecords grants;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    ConsoleLogins(Registry registry, GrantRecords grants, Clock clock, RandomGenerator random) {
+        this.registry = registry;
+        this.grants = grants;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /**
+     * Returns the token.
+     *
+     * @param holder the id of the account or of the administrator
+     * @param began before the credential was checked
+     */
+    Secret begin(String holder, Caller caller, String credential, Instant began) {
+        Table<Login> logins = of(holder);
+        List<Map.Entry<String, Login>> others =
+                logins.all().stream()
+                        .sorted(Comparator.comparing(it -> it.getValue().used()))
+                        .toList()
+                        .reversed();
+        for (int i = 0; i < others.size(); i++) {
+            if (i >= AccessLimits.LOGINS - 1 || isOver(others.get(i).getValue())) {
+                logins.delete(others.get(i).getKey());
+            }
+        }
+        String id = HexFormat.of().toHexDigits(random.nextLong());
+        Token token = Token.random(true, holder + "/" + id, random);
+        var _ =
+                logins.add(
+                        id,
+                        new Login(token.hash(), caller.key(), credential, began, clock.instant()));
+        return token.text();
+    }
+
+    /** Counts as a use. Fails with {@code AUTHENTICATION_FAILED}. */
+    Login check(Token token) {
+        Login login = find(token).filter(it -> !isOver(it)).orElseThrow(ConsoleLogins::ended);
+        Instant now = clock.instant();
+        if (login.used().plus(AccessLimits.TOUCH).isBefore(now)) {
+            var used =
+                    new Login(
+                            login.tokenHash(),
+                            login.caller(),
+                            login.credential(),
+                            login.began(),
+                            now);
+            var _ = of(holder(token)).update(id(token), row -> row.map(_ -> used));
+        }
+        return login;
+    }
+
+    /** Whether a new password, or a command, has ended the account's sessions since the login. */
+    boolean wasEnded(Login login, AccountId account) {
+        return grants.sessionEnds(Set.of(account)).stream()
+                .filter(it -> !it.time().isBefore(login.began()))
+                .anyMatch(it ->
+                        it.credential().equals(SessionEnd.ALL)
+                                || it.credential().equals(login.credential()));
+    }
+
+    static MailException ended() {
+        return Token.refusal("the login has ended: log in again");
+    }
+
+    void end(Token token) {
+        find(token).ifPresent(_ -> of(holder(token)).delete(id(token)));
+    }
+
+    /** Deletes the logins of an account, which have its name. */
+    void forget(AccountId account) {
+        Table<Login> logins = of(account.toString());
+        logins.all().forEach(it -> logins.delete(it.getKey()));
+    }
+
+    private Optional<Login> find(Token token) {
+        return token.holder().matches("[0-9a-f-]+/[0-9a-f]+")
+                ? of(holder(token)).find(id(token)).filter(it -> token.has(it.tokenHash()))
+                : Optional.empty();
+    }
+
+    private boolean isOver(Login login) {
+        Instant now = clock.instant();
+        return now.isAfter(login.used().plus(AccessLimits.IDLE))
+                || now.isAfter(login.began().plus(AccessLimits.LOGIN_AGE));
+    }
+
+    private Table<Login> of(String holder) {
+        return new Table<>(registry, "console/" + holder, Login.class);
+    }
+
+    private static String holder(Token token) {
+        return token.holder().substring(0, token.holder().indexOf('/'));
+    }
+
+    private static String id(Token token) {
+        return token.holder().substring(token.holder().indexOf('/') + 1);
+    }
+}

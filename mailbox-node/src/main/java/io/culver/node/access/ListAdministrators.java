@@ -1,0 +1,88 @@
+package io.culver.node.access;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Right;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Never returns a token. */
+@Description(
+        name = "administrator list",
+        right = Right.SYSTEM,
+        reads = true,
+        text = "Lists the administrators with their domains and rights.")
+public record ListAdministrators(
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<AccessTopic, ListAdministrators.Page>, Paged {
+    /**
+     * One administrator.
+     *
+     * @param domains empty for all
+     * @param content whether they may read what mail says
+     */
+    public record Listed(
+            LoginName name,
+            List<DomainName> domains,
+            boolean support,
+            boolean readOnly,
+            Optional<Instant> expires,
+            boolean hasAccount,
+            boolean content) {}
+
+    /** In the order of their names. */
+    public record Page(List<Listed> administrators, Optional<String> next) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-administrators");
+    }
+
+    @Override
+    public Page run(Call<AccessTopic> on) {
+        List<Listed> page =
+                on.topic().administrators().list(after.orElse(""), pageSize()).stream()
+                        .map(it ->
+                                new Listed(
+                                        it.name(),
+                                        it.domains(),
+                                        it.support(),
+                                        it.readOnly(),
+                                        it.expires(),
+                                        it.account().isPresent(),
+                                        it.rights().contains(Right.CONTENT)))
+                        .toList();
+        return new Page(
+                page,
+                page.size() < pageSize()
+                        ? Optional.empty()
+                        : Optional.of(page.getLast().name().value()));
+    }
+
+    @Override
+    public void print(Page page, Output out) {
+        for (Listed it : page.administrators()) {
+            out.line(
+                    "%s  %s%s%s%s",
+                    it.name(),
+                    it.domains().isEmpty()
+                            ? "all domains"
+                            : it.domains().stream()
+                                    .map(DomainName::value)
+                                    .collect(Collectors.joining(" ")),
+                    it.support() ? ", support" : "",
+                    it.readOnly() ? ", read-only" + (it.content() ? ", reads mail" : "") : "",
+                    it.expires().map(end -> ", until " + end).orElse(""));
+        }
+    }
+}

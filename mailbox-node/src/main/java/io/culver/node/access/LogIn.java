@@ -1,0 +1,65 @@
+package io.culver.node.access;
+
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.model.login.Identity;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Fails with {@code AUTHENTICATION_FAILED}, or with {@code LIMIT} after too many wrong passwords.
+ */
+@Description(
+        name = "console login",
+        right = Right.LOGIN,
+        isForConsole = true,
+        text = "Logs in to the console.")
+public record LogIn(
+        @Argument(text = "The login name; absent if the password is an administrator's token.")
+                Optional<LoginName> account,
+        @Argument(text = "The password, or the token.") Secret password,
+        @Argument(text = "The one-time code, if the account has a second factor.")
+                Optional<Secret> code)
+        implements Operation<AccessTopic, LogIn.LoggedIn> {
+    /** The token for all further calls. */
+    public record LoggedIn(Secret token) {}
+
+    @Override
+    public Audit audit() {
+        Audit audit = Audit.of("log-in");
+        return account.map(audit::withAccount).orElse(audit);
+    }
+
+    @Override
+    public LoggedIn run(Call<AccessTopic> on) {
+        Instant began = on.topic().clock().instant();
+        ConsoleLogins logins = on.topic().logins();
+        if (account.isEmpty()) {
+            Administrator it =
+                    on.topic()
+                            .administrators()
+                            .check(Token.parse(TextForms.format(password).strip()));
+            return new LoggedIn(logins.begin(it.id(), Callers.of(it), it.tokenHash(), began));
+        }
+        Secret whole =
+                Secret.of(
+                        TextForms.format(password)
+                                + code.map(TextForms::format).orElse("").replace(" ", ""));
+        Identity user = on.topic().passwordCheck().check(account.get(), whole, on.caller());
+        Caller caller = on.topic().callers().of(user.user(), user.account());
+        return new LoggedIn(
+                logins.begin(user.account().toString(), caller, user.credential(), began));
+    }
+
+    @Override
+    public void print(LoggedIn result, Output out) {}
+}

@@ -1,0 +1,101 @@
+package io.culver.node.access;
+
+import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.login.Authenticator;
+import io.culver.accounts.throttle.Throttle;
+import io.culver.accounts.throttle.ThrottlePeers;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.model.login.Credential;
+import io.culver.model.login.Identity;
+import io.culver.model.login.LoginAttempt;
+import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginDelay;
+import io.culver.model.login.LoginRequest;
+import io.culver.model.login.ThrottleLimits;
+import io.culver.node.api.Caller;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Checks a user's password as a login does: guesses wait, and the login history has each try. */
+public final class PasswordCheck {
+    private static final String MECHANISM = "CONSOLE";
+
+    private final Throttle throttle;
+    private final ThrottleLimits limits;
+    private final Authenticator authenticator;
+    private final LoginHistory history;
+
+    PasswordCheck(
+            Throttle throttle,
+            ThrottleLimits limits,
+            Authenticator authenticator,
+            LoginHistory history) {
+        this.throttle = throttle;
+        this.limits = limits;
+        this.authenticator = authenticator;
+        this.history = history;
+    }
+
+    /**
+     * Fails with {@code AUTHENTICATION_FAILED} if it is wrong or an app password, and with {@code
+     * LIMIT} after too many wrong ones.
+     *
+     * @param password with the one-time code at its end, if the account has a second factor
+     */
+    public Identity check(LoginName user, Secret password, Caller caller) {
+        InetAddress address =
+                caller.address()
+                        .map(InetSocketAddress::getAddress)
+                        .orElse(InetAddress.getLoopbackAddress());
+        var attempt = LoginAttempt.of(user.value(), address, password, limits);
+        await(attempt);
+        var client =
+                new LoginClient(
+                        address, MECHANISM, address.isLoopbackAddress() ? "" : "TLS", "Console");
+        var request =
+                new LoginRequest(Credential.password(user, password), Optional.empty(), client);
+        try {
+            return attempt.check(
+                    () -> history.record(request, this::authenticate),
+                    outcome -> throttle.end(attempt, outcome));
+        } catch (MailException refusal) {
+            throw refusal.error() == MailError.AUTHENTICATION_FAILED
+                    ? Token.refusal("the name, the password or the code is wrong")
+                    : refusal;
+        }
+    }
+
+    private void await(LoginAttempt attempt) {
+        LoginDelay delay;
+        try {
+            delay = throttle.begin(attempt);
+        } catch (ThrottlePeers.EarlierNodeException _) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "the console waits for the end of an upgrade");
+        }
+        if (delay.isRejected()) {
+            throw new MailException(MailError.LIMIT, "too many wrong passwords: try again later");
+        }
+        try {
+            TimeUnit.NANOSECONDS.sleep(delay.time().toNanos());
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throttle.end(attempt, LoginAttempt.Outcome.UNCHECKED);
+            throw new MailException(MailError.UNAVAILABLE, "interrupted");
+        }
+    }
+
+    /** A stolen app password must not make further ones, nor switch the second factor off. */
+    private Identity authenticate(LoginRequest request) {
+        Identity identity = authenticator.authenticate(request);
+        if (!identity.credential().equals(Identity.PASSWORD)) {
+            throw Token.refusal("App password at the console");
+        }
+        return identity;
+    }
+}

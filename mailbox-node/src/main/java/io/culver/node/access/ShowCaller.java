@@ -1,0 +1,66 @@
+package io.culver.node.access;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Lets a program test its token, and the console choose its pages. */
+@Description(
+        name = "caller show",
+        right = Right.TOKEN,
+        reads = true,
+        limitsItself = true,
+        text = "Shows who calls, with their rights and domains.")
+public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
+    /**
+     * The caller.
+     *
+     * @param name absent for the operator
+     * @param isUser whether the caller has logged in with the account of this name
+     * @param domains in which the rights hold; empty for all
+     */
+    public record Shown(
+            Optional<LoginName> name,
+            boolean isUser,
+            List<Right> rights,
+            List<DomainName> domains,
+            boolean readOnly) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("show-caller");
+    }
+
+    @Override
+    public Shown run(Call<AccessTopic> on) {
+        Caller caller = on.caller();
+        return new Shown(
+                caller.name(),
+                caller.account().isPresent(),
+                caller.rights().stream()
+                        .filter(it -> it.compareTo(Right.TOKEN) > 0)
+                        .sorted()
+                        .toList(),
+                caller.domains().stream().sorted(Comparator.comparing(DomainName::value)).toList(),
+                caller.isReadOnly());
+    }
+
+    @Override
+    public void print(Shown shown, Output out) {
+        out.line(
+                "%s: %s",
+                shown.name().map(LoginName::value).orElse("the operator"),
+                shown.rights().stream().map(TextForms::format).collect(Collectors.joining(" ")));
+    }
+}

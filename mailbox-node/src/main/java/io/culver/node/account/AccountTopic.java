@@ -1,0 +1,93 @@
+package io.culver.node.account;
+
+import io.culver.accounts.credential.ActingUsers;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.password.Passwords;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.maildrop.AccountUidls;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Commands;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Topic;
+import io.culver.node.expiry.MailExpiry;
+import io.culver.node.transfer.StoredSources;
+import io.culver.node.transfer.TransferTopic;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+
+/** Accounts with their names, passwords and settings. */
+public record AccountTopic(
+        AccountOwners owners,
+        MailSettings settings,
+        AccountUidls uidls,
+        HostedDomains domains,
+        NameForms forms,
+        Passwords passwords,
+        ActingUsers actingUsers,
+        StoreCopy copy,
+        Executor threads,
+        Access access,
+        AccessTrail trail,
+        OwnPassword ownPassword,
+        MailExpiry expiry,
+        StoredFiles files,
+        StoredSources sources,
+        PasswordRules passwordRules)
+        implements Topic {
+    public static final Commands<AccountTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AddAccounts.class,
+                            ChangeAlias.class,
+                            ChangeNameForm.class,
+                            ChangeQuota.class,
+                            ChangeRetention.class,
+                            DeleteAccount.class,
+                            DisableAccount.class,
+                            EnableAccount.class,
+                            KeepUidls.class,
+                            RenameAccount.class,
+                            ResyncAccount.class,
+                            SetActsForOthers.class,
+                            SetPassword.class,
+                            SetSharedAccount.class,
+                            ShowAccount.class,
+                            UndeleteAccount.class),
+                    Map.of(
+                            "account",
+                            "Adds, changes, lists, verifies, deletes and restores accounts."));
+
+    public static AccountTopic of(
+            MailboxService core,
+            AccessTopic access,
+            MailExpiry expiry,
+            TransferTopic transfers,
+            PasswordRules passwordRules) {
+
+        return new AccountTopic(
+                core.mail().owners(),
+                core.mail().settings(),
+                core.mail().uidls(),
+                core.accounts().domains(),
+                core.accounts().forms(),
+                core.accounts().passwords(),
+                core.accounts().actingUsers(),
+                core.copy(),
+                core.threads(),
+                access.access(),
+                access.trail(),
+                access.ownPassword(),
+                expiry,
+                transfers.files(),
+                transfers.sources(),
+                passwordRules);
+    }
+}

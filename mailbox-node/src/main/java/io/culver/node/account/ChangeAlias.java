@@ -1,0 +1,50 @@
+package io.culver.node.account;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}, {@code ALREADY_EXISTS}, {@code LIMIT} or {@code INVALID}. */
+@Description(
+        name = "account alias",
+        right = Right.ACCOUNTS,
+        text = {
+            "Adds names to an account, or removes them.",
+            "Users can log in with each name of their account. The alias @example.org is a catch-all: it gets the mail for unknown names of that domain."
+        })
+public record ChangeAlias(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(
+                        label = "ALIAS",
+                        text = "Further names, such as ada.king@example.org.",
+                        repeats = true)
+                LoginName alias,
+        @Argument(option = "--remove", text = "Removes these aliases.") boolean remove)
+        implements Operation<AccountTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of(remove ? "remove-alias" : "add-alias")
+                .withAccount(account)
+                .withNewName(alias);
+    }
+
+    @Override
+    public Done run(Call<AccountTopic> on) {
+        if (remove) {
+            on.accounts().names().removeAlias(account, alias);
+        } else {
+            on.accounts().names().addAlias(account, alias);
+        }
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("alias %s %s", alias, remove ? "removed" : "added");
+    }
+}

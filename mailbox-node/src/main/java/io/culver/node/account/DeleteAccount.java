@@ -1,0 +1,63 @@
+package io.culver.node.account;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} for an alias. */
+@Description(
+        name = "account delete",
+        right = Right.ACCOUNTS,
+        takesLong = true,
+        text = {
+            "Deletes an account. Nobody can log in to it any more.",
+            "Until the retention period is over, undelete restores it."
+        })
+public record DeleteAccount(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(
+                        option = "--now",
+                        text = "Deletes its mail at once and for good, and tells what is left.")
+                boolean now)
+        implements Operation<AccountTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("delete-account").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<AccountTopic> on) {
+        AccountId id = on.accounts().find(account);
+        if (now) {
+            on.accounts().deletion().deleteNow(account);
+        } else {
+            on.accounts().deletion().delete(account);
+        }
+        try {
+            on.topic().sources().delete(id);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        if (now) {
+            out.line("mail, passwords and login history of %s deleted for good", account);
+            out.line("left for up to eight hours: names of mailboxes, flags, search index");
+            out.line("left to you: backups, log files, and copies that were exported");
+        } else {
+            out.line("account %s deleted", account);
+        }
+    }
+}

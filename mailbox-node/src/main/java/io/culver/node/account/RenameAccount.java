@@ -1,0 +1,37 @@
+package io.culver.node.account;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Fails with {@code NO_SUCH_ACCOUNT} or {@code ALREADY_EXISTS}. */
+@Description(
+        name = "account rename",
+        right = Right.ACCOUNTS,
+        text = "Gives an account another login name. Its password, mail and aliases stay.")
+public record RenameAccount(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "NEW-NAME", text = "The new login name.") LoginName newName,
+        @Argument(option = "--keep", text = "Keeps the old name as an alias.") boolean keep)
+        implements Operation<AccountTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of("rename-account").withAccount(account).withNewName(newName);
+    }
+
+    @Override
+    public Done run(Call<AccountTopic> on) {
+        on.accounts().rename(account, newName, keep);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("account %s renamed to %s", account, newName);
+    }
+}

@@ -1,0 +1,128 @@
+package io.culver.node.account;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.WrongUsage;
+import io.culver.node.upkeep.ChosenAccounts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+
+/**
+ * Fails with {@code NO_SUCH_ACCOUNT}. Of all accounts, those that accept no changes are skipped.
+ */
+@Description(
+        name = "account resync",
+        right = Right.ACCOUNTS,
+        task = true,
+        reportsProgress = true,
+        text = {
+            "Makes mail programs load all mail of accounts anew, after a backup was restored.",
+            "Gives every mailbox a new UIDVALIDITY. Messages keep their flags and dates.",
+            "With --all, it also declares a restored backup the original: receivers, spam filter and waiting tasks go on."
+        })
+public record ResyncAccount(
+        @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
+        @Argument(option = "--all", text = "All accounts.") boolean all)
+        implements Operation<AccountTopic, ResyncAccount.Resynced> {
+
+    /** The skipped accounts that a result names. */
+    private static final int NAMED = 20;
+
+    public ResyncAccount {
+        if (account.isPresent() == all) {
+            throw new WrongUsage("Give either a NAME or --all");
+        }
+    }
+
+    /**
+     * Numbers of accounts so far.
+     *
+     * @param latest the account that was resynchronized just now
+     * @param firstSkipped at most 20, in the last result
+     */
+    public record Resynced(
+            long resynced, Optional<LoginName> latest, long skipped, List<Skipped> firstSkipped) {}
+
+    /** An account that accepts no changes, such as one that is being moved. */
+    public record Skipped(LoginName account, MailError error, String reason) {}
+
+    @Override
+    public Audit audit() {
+        Audit audit = Audit.of("renew-uid-validity");
+        return account.map(audit::withAccount).orElse(audit);
+    }
+
+    @Override
+    public boolean isTask() {
+        return all;
+    }
+
+    @Override
+    public Resynced run(Call<AccountTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Resynced run(Call<AccountTopic> on, Consumer<Resynced> progress) {
+        if (account.isPresent()) {
+            on.topic().settings().renewUidValidity(account.get());
+            return new Resynced(1, account, 0, List.of());
+        }
+        var resynced = new AtomicLong();
+        var skipped = new AtomicLong();
+        List<Skipped> named = new ArrayList<>();
+        new ChosenAccounts(account, all)
+                .forEach(
+                        on,
+                        Optional.empty(),
+                        name -> {
+                            Optional<Skipped> refusal = resync(name, on);
+                            (refusal.isEmpty() ? resynced : skipped).incrementAndGet();
+                            refusal.filter(_ -> named.size() < NAMED).ifPresent(named::add);
+                            progress.accept(
+                                    new Resynced(
+                                            resynced.get(),
+                                            Optional.of(name).filter(_ -> refusal.isEmpty()),
+                                            skipped.get(),
+                                            List.of()));
+                        });
+        if (on.caller().rights().contains(Right.SYSTEM)) {
+            on.topic().copy().declareOriginal();
+        }
+        return new Resynced(resynced.get(), Optional.empty(), skipped.get(), named);
+    }
+
+    private Optional<Skipped> resync(LoginName name, Call<AccountTopic> on) {
+        Audit audit = audit().withAccount(name);
+        try {
+            on.topic().settings().renewUidValidity(name);
+            audit.log(on.caller(), "");
+            return Optional.empty();
+        } catch (MailException e) {
+            audit.log(on.caller(), e.error().name());
+            return Optional.of(new Skipped(name, e.error(), String.valueOf(e.getMessage())));
+        }
+    }
+
+    @Override
+    public void print(Resynced result, Output out) {
+        result.latest().ifPresent(it -> out.line("mail programs load %s anew", account.orElse(it)));
+        result.firstSkipped().forEach(it -> out.failure(it.account() + ": " + it.reason()));
+        if (result.firstSkipped().size() == NAMED && result.skipped() > NAMED) {
+            out.failure(
+                    (result.skipped() - NAMED)
+                            + " further accounts were skipped; the audit log names them");
+        }
+    }
+}

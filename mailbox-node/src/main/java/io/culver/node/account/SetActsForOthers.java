@@ -1,0 +1,57 @@
+package io.culver.node.account;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Such a user reaches all domains. Fails with {@code NO_SUCH_ACCOUNT}. */
+@Description(
+        name = "account acts-for-others",
+        right = Right.SYSTEM,
+        text = {
+            "Sets whether a user may log in to all other accounts with their own credentials.",
+            "Programs that move mail, and groupware, need such a user. Each such login is logged."
+        })
+public record SetActsForOthers(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "on|off", text = "Whether the user may.") Switch setting)
+        implements Operation<AccountTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("set-acts-for-others").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<AccountTopic> on) {
+        AccountId id = on.accounts().find(account);
+        if (setting == Switch.ON) {
+            on.topic().actingUsers().add(id);
+        } else {
+            on.topic().actingUsers().remove(id);
+        }
+        on.topic()
+                .trail()
+                .record(
+                        on.caller(),
+                        id,
+                        setting == Switch.ON
+                                ? AccessTrail.Kind.ACTS_FOR_OTHERS_ON
+                                : AccessTrail.Kind.ACTS_FOR_OTHERS_OFF);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line(
+                "%s %s",
+                account, setting == Switch.ON ? "may act for others" : "acts for nobody else");
+    }
+}

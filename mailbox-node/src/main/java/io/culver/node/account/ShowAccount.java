@@ -1,0 +1,177 @@
+package io.culver.node.account;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.owner.AccountOwner;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Fails with {@code NO_SUCH_ACCOUNT}. */
+@Description(
+        name = "account show",
+        right = Right.LOOKUP,
+        reads = true,
+        users = true,
+        json = true,
+        units = true,
+        text = "Shows an account with its aliases and its usage.")
+public record ShowAccount(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account)
+        implements Operation<AccountTopic, ShowAccount.Shown> {
+
+    /** Whether the mail can be used. */
+    public enum MailState {
+        OPEN,
+        /** It is being moved to another service, or was. It can be read, but not changed. */
+        MOVING,
+        /** It follows another server, and cannot be read until it is opened. */
+        FOLLOWING,
+        /** It cannot be changed until it is repaired. */
+        DAMAGED
+    }
+
+    /**
+     * An account.
+     *
+     * @param account its login name
+     * @param id as in log lines; it stays when the account is renamed
+     * @param hasPassword false if only other sources, such as LDAP, accept its logins
+     * @param storage in octets; absent, as are {@code messages} and {@code mailboxes}, if the mail
+     *     cannot be read
+     * @param shared whether it belongs to no user; false if the mail cannot be read
+     */
+    public record Shown(
+            LoginName account,
+            String id,
+            boolean disabled,
+            List<LoginName> aliases,
+            boolean hasPassword,
+            Optional<Instant> lastLogin,
+            MailState mail,
+            Optional<AccountQuota.Use> storage,
+            Optional<AccountQuota.Use> messages,
+            Optional<AccountQuota.Use> mailboxes,
+            Duration retention,
+            boolean shared,
+            boolean actsForOthers) {
+        private Optional<AccountQuota> quota() {
+            return storage.map(
+                    it -> new AccountQuota(it, messages.orElseThrow(), mailboxes.orElseThrow()));
+        }
+
+        private String state() {
+            return disabled ? "disabled" : "enabled";
+        }
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("find-account").withAccount(account);
+    }
+
+    @Override
+    public Shown run(Call<AccountTopic> on) {
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        AccountId id = entry.account();
+        Mail mail = mail(id, on);
+        return new Shown(
+                entry.login(),
+                id.toString(),
+                entry.isDisabled(),
+                entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)).toList(),
+                entry.hasPassword(),
+                on.accounts().lastLogin(id),
+                mail.state(),
+                mail.quota().map(AccountQuota::storage),
+                mail.quota().map(AccountQuota::messages),
+                mail.quota().map(AccountQuota::mailboxes),
+                on.topic().settings().retention(id),
+                mail.isShared(),
+                on.topic().actingUsers().contains(id));
+    }
+
+    private record Mail(MailState state, Optional<AccountQuota> quota, boolean isShared) {}
+
+    /** Support needs the rest of an account most when its mail cannot be read. */
+    private static Mail mail(AccountId id, Call<AccountTopic> on) {
+        AccountOwners owners = on.topic().owners();
+        try {
+            MailState state =
+                    switch (owners.status(id)) {
+                        case OPEN, CLOSED -> MailState.OPEN;
+                        case MOVING -> MailState.MOVING;
+                        case FOLLOWING -> MailState.FOLLOWING;
+                        case FROZEN -> MailState.DAMAGED;
+                    };
+            if (state == MailState.FOLLOWING) {
+                return new Mail(state, Optional.empty(), false);
+            }
+            AccountOwner owner = owners.owner(id);
+            return new Mail(
+                    state,
+                    Optional.of(AccountQuota.of(owner.quota())),
+                    owner.cached().isSharedAccount());
+        } catch (MailException e) {
+            if (e.error() != MailError.CORRUPTION) {
+                throw e;
+            }
+            return new Mail(MailState.DAMAGED, Optional.empty(), false);
+        }
+    }
+
+    @Override
+    public void print(Shown it, Output out) {
+        if (out.isJson()) {
+            out.json(fields(it));
+            return;
+        }
+        out.line("account: %s", it.account());
+        out.line("id: %s", it.id());
+        out.line("state: %s", it.state());
+        out.line(
+                "last login: %s",
+                it.lastLogin()
+                        .map(time -> time.truncatedTo(ChronoUnit.SECONDS).toString())
+                        .orElse("-"));
+        out.line(
+                "aliases: %s",
+                it.aliases().stream().map(LoginName::value).collect(Collectors.joining(" ")));
+        it.quota().ifPresent(quota -> quota.print(out));
+        if (it.mail() != MailState.OPEN) {
+            out.line("mail: %s", TextForms.format(it.mail()));
+        }
+    }
+
+    private static Map<String, Object> fields(Shown it) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("account", it.account());
+        fields.put("id", it.id());
+        fields.put("state", it.state());
+        fields.put("aliases", it.aliases());
+        it.lastLogin().ifPresent(time -> fields.put("last_login", time));
+        it.quota().ifPresent(quota -> quota.addTo(fields));
+        if (it.mail() != MailState.OPEN) {
+            fields.put("mail", TextForms.format(it.mail()));
+        }
+        return fields;
+    }
+}

@@ -1,0 +1,79 @@
+package io.culver.node.api;
+
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Who calls an operation. An administrator who has logged in to the console with an account is a
+ * user, too.
+ *
+ * @param key finds the caller again, such as for a task; no secret
+ * @param name absent for the operator
+ * @param account the caller's own
+ * @param domains in which the rights hold; empty for all
+ * @param address of the client
+ */
+public record Caller(
+        String key,
+        Optional<LoginName> name,
+        Optional<AccountId> account,
+        Set<Right> rights,
+        Set<DomainName> domains,
+        boolean isReadOnly,
+        Optional<InetSocketAddress> address) {
+    /** The owner of the data directory, on a machine with a mailbox node. */
+    public static final Caller OPERATOR =
+            new Caller(
+                    "operator",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Set.of(Right.values()),
+                    Set.of(),
+                    false,
+                    Optional.empty());
+
+    /** A client without a token. */
+    public static final Caller NOBODY =
+            new Caller(
+                    "nobody",
+                    Optional.empty(),
+                    Optional.empty(),
+                    Set.of(Right.LOGIN),
+                    Set.of(),
+                    false,
+                    Optional.empty());
+
+    public Caller {
+        rights = Set.copyOf(rights);
+        domains = Set.copyOf(domains);
+    }
+
+    public boolean isOperator() {
+        return key.equals(OPERATOR.key);
+    }
+
+    /** Whether the caller has rights over other accounts than their own. */
+    public boolean isAdministrator() {
+        return rights.contains(Right.LOOKUP);
+    }
+
+    public boolean hasAllDomains() {
+        return isAdministrator() && domains.isEmpty();
+    }
+
+    public boolean has(DomainName domain) {
+        return hasAllDomains() || domains.contains(domain);
+    }
+
+    public boolean owns(AccountId other) {
+        return account.equals(Optional.of(other));
+    }
+
+    public Caller at(Optional<InetSocketAddress> client) {
+        return new Caller(key, name, account, rights, domains, isReadOnly, client);
+    }
+}

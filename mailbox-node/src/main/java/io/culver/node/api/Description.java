@@ -1,0 +1,54 @@
+package io.culver.node.api;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/** The name, the right and the help text of an {@link Operation}. */
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.TYPE)
+public @interface Description {
+    /** The words of its command, such as {@code account disable}. */
+    String name();
+
+    Right right();
+
+    /** Paragraphs of help. Lists of commands show the first one. */
+    String[] text();
+
+    /** Whether it changes nothing. Then it is a GET, and read-only administrators may call it. */
+    boolean reads() default false;
+
+    /**
+     * Whether users may call it without the right, if its argument {@code account} is their own.
+     * Without that argument, it must also be one that {@link #limitsItself}.
+     */
+    boolean users() default false;
+
+    /**
+     * Whether it limits its work and its result to what {@link Call#caller} has, as a list does.
+     * Without this, a caller who has only some domains must name something in them.
+     */
+    boolean limitsItself() default false;
+
+    /** Whether it is long work, which gets a number over HTTP. See {@link Operation#isTask}. */
+    boolean task() default false;
+
+    /** Whether its command has {@code --json}. See {@link Output#isJson}. */
+    boolean json() default false;
+
+    /** Whether its command has {@code --units}. See {@link Output#hasUnits}. */
+    boolean units() default false;
+
+    /**
+     * Whether only the console or another command calls it. Then it has no command and no route.
+     */
+    boolean isForConsole() default false;
+
+    /** Whether it can take minutes instead of seconds. */
+    boolean takesLong() default false;
+
+    /** Whether it can take any time, and reports results on the way, of which each is shown. */
+    boolean reportsProgress() default false;
+}

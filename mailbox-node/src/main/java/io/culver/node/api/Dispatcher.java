@@ -1,0 +1,59 @@
+package io.culver.node.api;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.AccountDirectory;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/** Runs each operation on its topic. It checks no rights. Thread-safe. */
+public final class Dispatcher {
+    private final Accounts accounts;
+    private final AccountDirectory directory;
+    private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
+
+    public Dispatcher(Accounts accounts, AccountDirectory directory) {
+        this.accounts = accounts;
+        this.directory = directory;
+    }
+
+    public <T extends Topic> void add(Commands<T> commands, T topic) {
+        commands.types().forEach(it -> topics.put(it, topic));
+    }
+
+    public Optional<OperationType> named(String name) {
+        return topics.keySet().stream().filter(it -> it.name().equals(name)).findAny();
+    }
+
+    /** A call that is no task. */
+    public <T extends Topic> Call<T> call(T topic, Caller caller) {
+        return new Call<>(topic, caller, Continuation.NONE, accounts, directory);
+    }
+
+    /** As {@link Operation#checkEarly}. */
+    public <T extends Topic> void checkEarly(Operation<T, ?> operation, Caller caller) {
+        operation.checkEarly(call(topicOf(operation), caller));
+    }
+
+    /** Runs an operation that is no task, and drops its progress. */
+    public <R extends Record> R run(Operation<?, R> operation, Caller caller) {
+        return run(operation, caller, Continuation.NONE, _ -> {});
+    }
+
+    /** Runs an operation. The histories of the accounts that it changes show the caller. */
+    public <T extends Topic, R extends Record> R run(
+            Operation<T, R> operation, Caller caller, Continuation task, Consumer<R> progress) {
+        var call = new Call<>(topicOf(operation), caller, task, accounts, directory);
+        return call.onBehalf(() -> operation.run(call, progress));
+    }
+
+    @SuppressWarnings("unchecked") // add takes only the topic that its operations declare
+    private <T extends Topic> T topicOf(Operation<T, ?> operation) {
+        Topic topic = topics.get(OperationType.of(operation));
+        if (topic == null) {
+            throw new IllegalStateException("no topic lists " + operation.getClass());
+        }
+        return (T) topic;
+    }
+}

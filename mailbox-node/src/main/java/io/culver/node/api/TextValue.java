@@ -1,0 +1,9 @@
+package io.culver.node.api;
+
+/**
+ * A value that is text on the command line and in JSON: a public record of one {@code String},
+ * whose constructor checks it.
+ */
+public interface TextValue {
+    String value();
+}

@@ -1,0 +1,33 @@
+package io.culver.node.api;
+
+import io.culver.mailbox.round.Round;
+import io.grpc.BindableService;
+import java.util.List;
+
+/**
+ * One feature of a mailbox node: the objects that its operations work on, and its work in the
+ * background. The node calls these methods in the order in which they are declared.
+ */
+public interface Topic {
+    /** Further gRPC services for callers that know the operator's token. */
+    default List<BindableService> operatorServices() {
+        return List.of();
+    }
+
+    /** Is called once the node's own services respond. */
+    default void start() {}
+
+    /** The work that the node repeats from its start on. */
+    default List<Round> rounds() {
+        return List.of();
+    }
+
+    /** Ends streams, so that their clients use another node. */
+    default void leave() {}
+
+    /** Ends work that calls the node's own services, which still respond. */
+    default void stop() {}
+
+    /** Is called when pauses have begun to throw. Accounts can still be read and changed. */
+    default void close() {}
+}

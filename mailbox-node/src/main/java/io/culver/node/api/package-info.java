@@ -1,0 +1,8 @@
+/**
+ * What an operation consists of, and its form in JSON. Front ends, such as the command line, read
+ * an operation through {@code OperationType}, and know none by name.
+ */
+@NullMarked
+package io.culver.node.api;
+
+import org.jspecify.annotations.NullMarked;

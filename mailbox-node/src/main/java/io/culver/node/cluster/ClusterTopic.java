@@ -1,0 +1,47 @@
+package io.culver.node.cluster;
+
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.watch.Watches;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Surroundings;
+import io.culver.node.api.Topic;
+import io.culver.node.objects.ObjectCommands;
+import io.culver.node.objects.ObjectsTopic;
+import io.culver.node.task.OpenTasks;
+import io.culver.node.task.TaskTopic;
+import io.culver.storage.StoreLayout;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The state of the cluster. */
+public record ClusterTopic(
+        Peers peers,
+        Watches watches,
+        Supplier<StoreLayout> layout,
+        StoreCopy copy,
+        Surroundings process,
+        Supplier<OpenTasks> openTasks,
+        Optional<ObjectCommands> objects)
+        implements Topic {
+    public static final Commands<ClusterTopic> COMMANDS =
+            new Commands<>(
+                    List.of(ShowCluster.class),
+                    Map.of("cluster", "Shows the state of the cluster."));
+
+    public static ClusterTopic of(
+            MailboxService core, Surroundings process, TaskTopic tasks, ObjectsTopic objects) {
+
+        return new ClusterTopic(
+                core.node().peers(),
+                core.watches(),
+                core.mail().store().layout(),
+                core.copy(),
+                process,
+                tasks::open,
+                objects.configured());
+    }
+}

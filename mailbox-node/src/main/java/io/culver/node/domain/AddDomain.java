@@ -1,0 +1,67 @@
+package io.culver.node.domain;
+
+import io.culver.accounts.domain.DomainSettings;
+import io.culver.model.DomainName;
+import io.culver.node.account.QuotaAmount;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.Warns;
+import java.util.List;
+import java.util.Optional;
+
+/** Counts the accounts that the domain has already. */
+@Description(
+        name = "domain add",
+        right = Right.SYSTEM,
+        takesLong = true,
+        text = {
+            "Adds a domain, with a standard quota for its accounts and limits for all of them.",
+            "Its existing accounts must be within the limits. The first domain that is added takes longer, as all accounts are indexed. An interrupted command can be run again."
+        })
+public record AddDomain(
+        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain,
+        @Argument(option = "--display-name", label = "TEXT", text = DomainChange.DISPLAY_NAME)
+                Optional<String> displayName,
+        @Argument(option = "--storage", label = "OCTETS", text = DomainChange.STORAGE)
+                Optional<QuotaAmount> storage,
+        @Argument(option = "--messages", label = "COUNT", text = DomainChange.MESSAGES)
+                Optional<QuotaAmount> messages,
+        @Argument(option = "--mailboxes", label = "COUNT", text = DomainChange.MAILBOXES)
+                Optional<QuotaAmount> mailboxes,
+        @Argument(option = "--max-accounts", label = "COUNT", text = DomainChange.MAX_ACCOUNTS)
+                Optional<QuotaAmount> maxAccounts,
+        @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
+                Optional<QuotaAmount> maxStorage)
+        implements Warns, Operation<DomainTopic, Domain> {
+    public AddDomain {
+        var _ = DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+    }
+
+    @Override
+    public List<String> warnings() {
+        return QuotaAmount.doubts(storage, messages, mailboxes);
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("add-domain").withDomain(domain);
+    }
+
+    @Override
+    public Domain run(Call<DomainTopic> on) {
+        DomainSettings settings =
+                DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage)
+                        .applyTo(DomainSettings.NONE);
+        return Domain.of(domain, on.topic().domains().add(domain, settings), on);
+    }
+
+    @Override
+    public void print(Domain added, Output out) {
+        out.line("domain %s added; accounts: %s", domain, added.accountsText());
+    }
+}

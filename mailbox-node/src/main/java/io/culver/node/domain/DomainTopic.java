@@ -1,0 +1,40 @@
+package io.culver.node.domain;
+
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.mailbox.MailboxService;
+import io.culver.model.QuotaLimits;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.access.Administrators;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Topic;
+import io.culver.node.event.feed.Receivers;
+import java.util.List;
+import java.util.Map;
+
+/** Domains with their limits. */
+public record DomainTopic(
+        HostedDomains domains,
+        QuotaLimits standardQuota,
+        Administrators administrators,
+        Receivers receivers)
+        implements Topic {
+    public static final Commands<DomainTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AddDomain.class,
+                            ChangeDomain.class,
+                            ShowDomain.class,
+                            ListDomains.class,
+                            RemoveDomain.class,
+                            RecountDomains.class),
+                    Map.of("domain", "Gives domains a standard quota and limits."));
+
+    public static DomainTopic of(MailboxService core, AccessTopic access, Receivers receivers) {
+
+        return new DomainTopic(
+                core.accounts().domains(),
+                core.config().standardQuota(),
+                access.administrators(),
+                receivers);
+    }
+}

@@ -1,0 +1,69 @@
+package io.culver.node.domain;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.access.Administrator;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.Receivers;
+import java.util.List;
+import java.util.Optional;
+
+/** Deletes no account. */
+@Description(
+        name = "domain remove",
+        right = Right.SYSTEM,
+        takesLong = true,
+        text =
+                "Removes the standard quota, the limits and the receivers of a domain. Its accounts and administrators stay.")
+public record RemoveDomain(
+        @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
+        implements Operation<DomainTopic, RemoveDomain.Removed> {
+    /**
+     * The outcome.
+     *
+     * @param existed false if there was no such domain
+     * @param receivers those that were removed
+     * @param administrators those who keep their rights in it
+     */
+    public record Removed(
+            boolean existed, List<String> receivers, List<LoginName> administrators) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("remove-domain").withDomain(domain);
+    }
+
+    @Override
+    public Removed run(Call<DomainTopic> on) {
+        // First, or they would get the events of the domain's next owner.
+        Receivers receivers = on.topic().receivers();
+        List<EventReceiver.Name> own =
+                receivers.names(it -> it.name().domain().equals(Optional.of(domain)));
+        own.forEach(receivers::remove);
+        return new Removed(
+                on.topic().domains().remove(domain),
+                own.stream().map(EventReceiver.Name::value).toList(),
+                on.topic().administrators().of(domain).stream().map(Administrator::name).toList());
+    }
+
+    @Override
+    public void print(Removed result, Output out) {
+        out.line(
+                result.existed() ? "domain %s removed; its accounts stay" : "there is no domain %s",
+                domain);
+        result.receivers().forEach(it -> out.line("receiver %s removed", it));
+        result.administrators()
+                .forEach(it ->
+                        out.note(
+                                "administrator "
+                                        + it
+                                        + " keeps the rights in this domain: see administrator remove"));
+    }
+}

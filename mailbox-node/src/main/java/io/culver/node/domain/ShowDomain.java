@@ -1,0 +1,69 @@
+package io.culver.node.domain;
+
+import io.culver.accounts.domain.Ledger;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.access.Administrator;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.event.domain.EventReceiver;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Reads all administrators, but no account. */
+@Description(
+        name = "domain show",
+        right = Right.LOOKUP,
+        reads = true,
+        text =
+                "Shows a domain with its limits, what its accounts take of them, and its administrators.")
+public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
+        implements Operation<DomainTopic, ShowDomain.Shown> {
+    /**
+     * A domain and who looks after it.
+     *
+     * @param administrators those who have the domain by its name
+     * @param receivers of its events
+     */
+    public record Shown(Domain domain, List<LoginName> administrators, List<String> receivers) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("show-domain").withDomain(domain);
+    }
+
+    @Override
+    public Shown run(Call<DomainTopic> on) {
+        Ledger ledger = on.topic().domains().find(domain).orElseThrow(HostedDomains::unknown);
+        return new Shown(
+                Domain.of(domain, ledger, on),
+                on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
+                on
+                        .topic()
+                        .receivers()
+                        .names(it -> it.name().domain().equals(Optional.of(domain)))
+                        .stream()
+                        .map(EventReceiver.Name::value)
+                        .toList());
+    }
+
+    @Override
+    public void print(Shown shown, Output out) {
+        shown.domain().print(out);
+        out.line(
+                "administrators: %s",
+                shown.administrators().stream()
+                        .map(LoginName::value)
+                        .collect(Collectors.joining(" ")));
+        if (!shown.receivers().isEmpty()) {
+            out.line("receivers: %s", String.join(" ", shown.receivers()));
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.culver.node.event;
+
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.Store;
+import io.culver.node.api.Commands;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.api.Topic;
+import io.culver.node.event.feed.EventEnvironment;
+import io.culver.node.event.feed.Feeds;
+import io.culver.node.event.feed.Receivers;
+import java.util.List;
+import java.util.Map;
+
+/** Events and their receivers. */
+public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, AccountOwners owners)
+        implements Topic {
+    public static final Commands<EventTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AddReceiver.class,
+                            ListReceivers.class,
+                            ShowReceiver.class,
+                            RemoveReceiver.class,
+                            ListEvents.class,
+                            FollowEvents.class,
+                            ConfirmEvents.class),
+                    Map.of(
+                            "receiver", "Adds and removes the programs that get events.",
+                            "event", "Shows what happens in accounts, for programs."));
+
+    public static EventTopic of(MailboxService core, OutsideAddresses outside) {
+        NodeEnvironment node = core.node();
+        Store store = core.mail().store();
+        var environment =
+                new EventEnvironment(
+                        core.mail().owners(),
+                        store.messages(),
+                        store.positions(),
+                        core.accounts().store().registry(),
+                        core.secrets(),
+                        core.accounts().names(),
+                        core.accounts().loginHistory(),
+                        node.peers(),
+                        core.copy(),
+                        core.threads(),
+                        node.background(),
+                        node.rounds(),
+                        node.threads()::pause,
+                        node.clock(),
+                        node.random(),
+                        node.meters());
+        var feeds = new Feeds(environment);
+        core.hooks().onCommit(feeds);
+        return new EventTopic(
+                feeds,
+                new Receivers(environment, feeds),
+                new Webhooks(outside, core.threads(), node.clock()),
+                core.mail().owners());
+    }
+
+    @Override
+    public void start() {
+        feeds.start(webhooks);
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(feeds.round());
+    }
+
+    @Override
+    public void leave() {
+        feeds.leave();
+    }
+
+    @Override
+    public void close() {
+        feeds.close();
+        webhooks.close();
+    }
+}

@@ -1,0 +1,72 @@
+package io.culver.node.event;
+
+import io.culver.model.DomainName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.event.feed.EventBatch;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** It moves no position past an event; only {@link ConfirmEvents} does. */
+@Description(
+        name = "event follow",
+        right = Right.CONTENT,
+        reads = true,
+        reportsProgress = true,
+        text = {
+            "Prints the events of a receiver without an address, in lines of JSON, and does not end.",
+            "It begins with all that event confirm has not confirmed. A line has events of one account, or none."
+        })
+public record FollowEvents(
+        @Argument(text = ReceiverName.TEXT) ReceiverName name,
+        @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)
+        implements Operation<EventTopic, FollowEvents.Batch> {
+    /**
+     * One line of the stream.
+     *
+     * @param receipt for {@code event confirm}; absent without events
+     */
+    public record Batch(List<Event> events, Optional<EventReceipt> receipt) {}
+
+    @Override
+    public Audit audit() {
+        return name.audit("follow-events", domain);
+    }
+
+    @Override
+    public Batch run(Call<EventTopic> on) {
+        throw new MailException(
+                MailError.CANNOT, "event follow needs a caller that reads a stream");
+    }
+
+    @Override
+    public Batch run(Call<EventTopic> on, Consumer<Batch> progress) {
+        var empty = new Batch(List.of(), Optional.empty());
+        on.topic()
+                .receivers()
+                .follow(
+                        name.in(domain),
+                        batch -> progress.accept(batch.map(FollowEvents::of).orElse(empty)));
+        return empty;
+    }
+
+    private static Batch of(EventBatch batch) {
+        return new Batch(
+                Event.allOf(batch), Optional.of(new EventReceipt(batch.receipt().toString())));
+    }
+
+    @Override
+    public void print(Batch batch, Output out) {
+        if (!batch.events().isEmpty()) {
+            out.line("%s", Event.json(batch));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.culver.node.event;
+
+import io.culver.model.DomainName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.EventLimits;
+import io.culver.node.event.feed.Receivers;
+import java.time.Instant;
+import java.util.Optional;
+
+/** Lists the receiver's positions to count its backlog. */
+@Description(
+        name = "receiver show",
+        right = Right.CONTENT,
+        reads = true,
+        text = "Shows a receiver, how many accounts have events for it, and its last error.")
+public record ShowReceiver(
+        @Argument(text = ReceiverName.TEXT) ReceiverName name,
+        @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)
+        implements Operation<EventTopic, ShowReceiver.Shown> {
+    public record LastError(Instant time, String reason) {}
+
+    /**
+     * A receiver and its backlog.
+     *
+     * @param waitingAccounts those that may have events for it; counted up to 100,000
+     */
+    public record Shown(
+            ListReceivers.Listed receiver, int waitingAccounts, Optional<LastError> lastError) {}
+
+    @Override
+    public Audit audit() {
+        return name.audit("show-receiver", domain);
+    }
+
+    @Override
+    public Shown run(Call<EventTopic> on) {
+        Receivers receivers = on.topic().receivers();
+        EventReceiver receiver = receivers.require(name.in(domain));
+        return new Shown(
+                ListReceivers.Listed.of(receiver),
+                receivers.waitingAccounts(receiver),
+                receivers.lastError(receiver).map(it -> new LastError(it.time(), it.reason())));
+    }
+
+    @Override
+    public void print(Shown shown, Output out) {
+        shown.receiver().print(out);
+        boolean isCut = shown.waitingAccounts() >= EventLimits.COUNTED_ACCOUNTS;
+        out.line(
+                "accounts with waiting events: %d%s",
+                shown.waitingAccounts(), isCut ? " or more" : "");
+        shown.lastError().ifPresent(it -> out.line("last error: %s  %s", it.time(), it.reason()));
+    }
+}

@@ -1,0 +1,96 @@
+package io.culver.node.event;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.EventBatch;
+import io.culver.node.event.feed.EventCaller;
+import io.culver.node.event.feed.EventLimits;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.security.NoSuchAlgorithmException;
+import java.time.Clock;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutorService;
+import javax.net.ssl.SSLContext;
+
+/** Calls the addresses of receivers. Its clients are made when they are first needed. */
+final class Webhooks implements EventCaller {
+    private final OutsideAddresses outside;
+    private final ExecutorService threads;
+    private final Clock clock;
+
+    /** By whether they use TLS. */
+    private final Map<Boolean, Poster> posters = new HashMap<>();
+
+    private boolean isClosed;
+
+    Webhooks(OutsideAddresses outside, ExecutorService threads, Clock clock) {
+        this.outside = outside;
+        this.threads = threads;
+        this.clock = clock;
+    }
+
+    /** Refuses an address early that could not be called now. Each connection is checked again. */
+    void requireAllowed(URI address) {
+        try {
+            var _ = new AllowedHosts(outside, hasTls(address)).resolve(address.getHost());
+        } catch (UnknownHostException _) {
+            throw new MailException(MailError.INVALID, "arguments.address: the host is unknown");
+        } catch (MailException refusal) {
+            throw new MailException(refusal.error(), "arguments.address: " + refusal.getMessage());
+        }
+    }
+
+    private static boolean hasTls(URI address) {
+        return address.getScheme().equals("https");
+    }
+
+    @Override
+    public Optional<Refusal> call(EventReceiver receiver, EventBatch batch) {
+        URI address = receiver.address().orElseThrow();
+        SignedCall call = SignedCall.of(Event.allOf(batch), receiver.key(), clock.instant());
+        Optional<Refusal> refusal = poster(hasTls(address)).post(address, call);
+        if (refusal.isPresent()) {
+            requireOpen(); // then it is not the receiver's fault
+        }
+        return refusal;
+    }
+
+    private synchronized Poster poster(boolean hasTls) {
+        requireOpen();
+        return posters.computeIfAbsent(
+                hasTls,
+                _ ->
+                        new Poster(
+                                new AllowedHosts(outside, hasTls),
+                                trusted(),
+                                threads,
+                                clock,
+                                EventLimits.CALL_TIME));
+    }
+
+    private static SSLContext trusted() {
+        try {
+            return SSLContext.getDefault();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("the JVM's trust store cannot be read", e);
+        }
+    }
+
+    private synchronized void requireOpen() {
+        if (isClosed) {
+            throw new CancellationException("The node is stopping");
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        posters.values().forEach(Poster::close);
+    }
+}

@@ -1,0 +1,68 @@
+package io.culver.node.event.domain;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * A program that gets events.
+ *
+ * @param number of its positions in the logs; those in the alarms have the next one
+ * @param address absent if it fetches its events
+ * @param key signs the calls to its address
+ * @param isRemoved whether its positions are being deleted
+ * @param owner absent for the operator, and if a version before 0.4 has added it
+ */
+public record EventReceiver(
+        Name name,
+        int number,
+        Set<EventKind> kinds,
+        Optional<URI> address,
+        Secret key,
+        Instant added,
+        boolean isRemoved,
+        Optional<Owner> owner) {
+    /**
+     * Identifies a receiver. Each domain has names of its own.
+     *
+     * @param domain absent for a receiver of all domains
+     */
+    public record Name(String value, Optional<DomainName> domain) {
+        private static final Pattern VALID = Pattern.compile("[a-z0-9][a-z0-9._-]{0,63}");
+
+        public Name {
+            if (!VALID.matcher(value).matches()) {
+                throw new IllegalArgumentException(
+                        "a receiver's name has 1 to 64 of the characters a-z 0-9 . _ - and begins with a letter or digit");
+            }
+        }
+
+        @Override
+        public String toString() {
+            return domain.map(it -> value + "@" + it).orElse(value);
+        }
+    }
+
+    /**
+     * The administrator who added it.
+     *
+     * @param key identifies them, also after their name was given to another
+     */
+    public record Owner(String key, LoginName name) {}
+
+    /** Why it did not get events. */
+    public record Failure(Instant time, String reason) {}
+
+    public EventReceiver {
+        kinds = Set.copyOf(kinds);
+    }
+
+    public EventReceiver removed() {
+        return new EventReceiver(name, number, kinds, address, key, added, true, owner);
+    }
+}

@@ -1,0 +1,129 @@
+package io.culver.node.event.feed;
+
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Bookmark;
+import io.culver.mailbox.owner.LogReceiver.Decided;
+import io.culver.mailbox.store.LogPosition;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.mime.EncodedWords;
+import io.culver.model.AccountId;
+import io.culver.model.Actor;
+import io.culver.model.Address;
+import io.culver.model.EmailId;
+import io.culver.model.Envelope;
+import io.culver.model.MetaPart;
+import io.culver.model.ModSeq;
+import io.culver.node.event.domain.EventKind;
+import io.culver.node.event.feed.AccountEvent.Arrived;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The events in the logs of accounts. */
+record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) implements EventSource {
+    /** The kinds of events that a commit may have. Returns at once. */
+    Set<EventKind> kindsOf(AccountId account, List<Decided> entries) {
+        var levels = new QuotaLevels(owners.standardQuota(account));
+        Set<EventKind> kinds = EnumSet.noneOf(EventKind.class);
+        for (Decided it : entries) {
+            for (MessageEvents run :
+                    MessageEvents.allOf(it.before(), it.change(), new Actor.Owner(), it.origin())) {
+                if (run.count() > 0) {
+                    kinds.add(run.kind());
+                }
+            }
+            if (!levels.reachedBy(it.before(), it.change(), it::after).isEmpty()) {
+                kinds.add(EventKind.QUOTA);
+            }
+        }
+        return kinds;
+    }
+
+    @Override
+    public ModSeq last(AccountId account) {
+        return owners.lastChange(account);
+    }
+
+    @Override
+    public EventPage read(
+            AccountId account,
+            LogPosition from,
+            Set<EventKind> kinds,
+            int limit,
+            Optional<Bookmark> near) {
+        var levels = new QuotaLevels(owners.standardQuota(account));
+        var collector = new PageCollector(from, kinds, limit, levels);
+        EventPage page =
+                collector.page(
+                        owners.follow(account, from.known(), near, collector), clock.instant());
+        Map<EmailId, Envelope> envelopes = envelopes(account, page.events());
+        return page.with(page.events().stream().map(it -> described(it, envelopes)).toList());
+    }
+
+    /** Of the messages that arrived. One that is damaged or swept has none. */
+    private Map<EmailId, Envelope> envelopes(AccountId account, List<AccountEvent> events) {
+        List<EmailId> left =
+                events.stream()
+                        .flatMap(it ->
+                                it.detail() instanceof Arrived arrived
+                                        ? Stream.of(arrived.message().email())
+                                        : Stream.empty())
+                        .distinct()
+                        .toList();
+        Set<MetaPart> parts = Set.of(MetaPart.ENVELOPE);
+        Map<EmailId, Envelope> found = new HashMap<>();
+        while (!left.isEmpty()) {
+            MetaPage page = messages.get(account, left, parts);
+            page.found()
+                    .forEach((email, meta) ->
+                            meta.parts(parts).envelope().ifPresent(it -> found.put(email, it)));
+            left = left.subList(page.covered(), left.size());
+        }
+        return found;
+    }
+
+    private static AccountEvent described(AccountEvent event, Map<EmailId, Envelope> envelopes) {
+        if (!(event.detail() instanceof Arrived it)) {
+            return event;
+        }
+        Optional<Envelope> envelope = Optional.ofNullable(envelopes.get(it.message().email()));
+        return event.with(
+                new Arrived(
+                        it.message(),
+                        it.isDelivered(),
+                        envelope.flatMap(LogEvents::sender).map(LogEvents::shortened),
+                        envelope.flatMap(Envelope::subject)
+                                .map(EncodedWords::decode)
+                                .map(LogEvents::shortened)));
+    }
+
+    /** Encoded words are not decoded in addresses. RFC 2047 §5, RFC 6532 §3.2 */
+    private static Optional<String> sender(Envelope envelope) {
+        return envelope.from().stream()
+                .flatMap(address ->
+                        switch (address) {
+                            case Address.Mailbox it -> Stream.of(it);
+                            case Address.Group it -> it.members().stream();
+                        })
+                .findFirst()
+                .map(it ->
+                        Stream.concat(it.local().stream(), it.domain().stream())
+                                .map(part -> new String(part.toBytes(), StandardCharsets.UTF_8))
+                                .collect(Collectors.joining("@")))
+                .filter(it -> !it.isEmpty());
+    }
+
+    private static String shortened(String text) {
+        return text.codePointCount(0, text.length()) <= EventLimits.TEXT_LENGTH
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, EventLimits.TEXT_LENGTH));
+    }
+}

@@ -1,0 +1,244 @@
+package io.culver.node.file;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.model.BlobId;
+import io.culver.model.DomainName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Right;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Table;
+import io.culver.proto.log.LogText;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+
+/** Files as encrypted chunks in the blob store, each with a row in the registry. */
+public final class ChunkedFiles implements StoredFiles {
+
+    /**
+     * What the registry has of a file.
+     *
+     * @param chunks more than this many do not exist
+     * @param size absent while the file is written
+     * @param domains as in {@link StoredFiles#create(Caller, String, Set)}
+     */
+    public record Row(
+            String owner,
+            String name,
+            int chunks,
+            Optional<Long> size,
+            Instant expires,
+            List<DomainName> domains) {}
+
+    private final Table<Row> rows;
+    private final BlobStore blobs;
+    private final Clock clock;
+    private final RandomGenerator random;
+
+    ChunkedFiles(Registry registry, BlobStore blobs, Clock clock, RandomGenerator random) {
+        this.rows = new Table<>(registry, "file", Row.class);
+        this.blobs = blobs;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    @Override
+    public Writer create(Caller owner, String name, Set<DomainName> domains) {
+        List<Row> own =
+                rows.all().stream()
+                        .map(Map.Entry::getValue)
+                        .filter(it -> it.owner().equals(owner.key()))
+                        .toList();
+        if (own.size() >= FileLimits.FILES && !owner.isOperator()) {
+            throw new MailException(
+                    MailError.LIMIT, "too many files are stored: use file delete or file clear");
+        }
+        long used =
+                own.stream().mapToLong(it -> (long) it.chunks() * FileLimits.CHUNK_OCTETS).sum();
+        byte[] key = new byte[32];
+        random.nextBytes(key);
+        var cipher = new FileCipher(new StoredFile(HexFormat.of().formatHex(key)));
+        return new ChunkWriter(
+                cipher,
+                owner.key(),
+                LogText.of(name, FileLimits.NAME_LENGTH),
+                List.copyOf(domains),
+                FileLimits.OCTETS - used);
+    }
+
+    @Override
+    public void requireAccess(Caller caller, StoredFile file) {
+        if (rows.find(new FileCipher(file).name()).filter(it -> !isFor(caller, it)).isPresent()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "the file belongs to somebody else");
+        }
+    }
+
+    private static boolean isFor(Caller caller, Row row) {
+        boolean hasDomains =
+                !row.domains().isEmpty() && row.domains().stream().allMatch(caller::has);
+        return row.owner().equals(caller.key())
+                || (caller.rights().contains(Right.CONTENT)
+                        && (hasDomains || caller.rights().contains(Right.SYSTEM)));
+    }
+
+    @Override
+    public Entry describe(StoredFile file) {
+        return rows.find(new FileCipher(file).name())
+                .flatMap(row -> row.size().map(size -> new Entry(row.name(), size)))
+                .orElseThrow(() ->
+                        new MailException(MailError.INVALID, "no such file: it may have expired"));
+    }
+
+    @Override
+    public InputStream open(StoredFile file) {
+        var cipher = new FileCipher(file);
+        BlobId blob = FileCipher.blob(cipher.name());
+        long chunks = Math.ceilDiv(describe(file).size(), FileLimits.CHUNK_OCTETS);
+        return new InputStream() {
+            private InputStream chunk = InputStream.nullInputStream();
+            private int next;
+
+            @Override
+            public int read() throws IOException {
+                return current().read();
+            }
+
+            @Override
+            public int read(byte[] octets, int offset, int length) throws IOException {
+                return length == 0 ? 0 : current().read(octets, offset, length);
+            }
+
+            private InputStream current() throws IOException {
+                if (chunk.available() == 0 && next < chunks) {
+                    chunk =
+                            new ByteArrayInputStream(
+                                    cipher.open(next, blobs.get(blob, next).toArray()));
+                    next++;
+                }
+                return chunk;
+            }
+        };
+    }
+
+    @Override
+    public void delete(StoredFile file) {
+        delete(new FileCipher(file).name());
+    }
+
+    private void delete(String name) {
+        rows.find(name).ifPresent(row -> blobs.delete(FileCipher.blob(name), row.chunks()));
+        rows.delete(name);
+    }
+
+    /** Returns the number of files that the caller had. */
+    int deleteAll(Caller owner) {
+        var own =
+                rows.all().stream()
+                        .filter(it -> it.getValue().owner().equals(owner.key()))
+                        .toList();
+        own.forEach(it -> delete(it.getKey()));
+        return own.size();
+    }
+
+    /** Deletes the files that have expired. */
+    void sweep() {
+        rows.all().stream()
+                .filter(it -> it.getValue().expires().isBefore(clock.instant()))
+                .forEach(it -> delete(it.getKey()));
+    }
+
+    private final class ChunkWriter extends Writer {
+        private final FileCipher cipher;
+        private final String owner;
+        private final String name;
+        private final List<DomainName> domains;
+        private final long room;
+        private final ByteBuffer chunk = ByteBuffer.allocate(FileLimits.CHUNK_OCTETS);
+        private int chunks;
+        private long size;
+        private boolean isOver;
+
+        ChunkWriter(
+                FileCipher cipher, String owner, String name, List<DomainName> domains, long room) {
+            this.domains = domains;
+            this.cipher = cipher;
+            this.owner = owner;
+            this.name = name;
+            this.room = room;
+        }
+
+        @Override
+        public void write(byte[] octets, int offset, int length) {
+            size += length;
+            if (size > room) {
+                throw new MailException(
+                        MailError.TOO_BIG,
+                        "the stored files of one caller may have 100 GiB together");
+            }
+            for (int done = 0; done < length; ) {
+                int count = Math.min(length - done, chunk.remaining());
+                chunk.put(octets, offset + done, count);
+                done += count;
+                if (!chunk.hasRemaining()) {
+                    store();
+                }
+            }
+        }
+
+        private void store() {
+            if (chunks % FileLimits.RESERVED_CHUNKS == 0) {
+                record(chunks + FileLimits.RESERVED_CHUNKS, Optional.empty());
+            }
+            byte[] sealed = cipher.seal(chunks, Arrays.copyOf(chunk.array(), chunk.position()));
+            blobs.put(FileCipher.blob(cipher.name()), chunks++, Octets.wrap(sealed));
+            chunk.clear();
+        }
+
+        private void record(int count, Optional<Long> octets) {
+            var row =
+                    new Row(
+                            owner,
+                            name,
+                            count,
+                            octets,
+                            clock.instant().plus(FileLimits.AGE),
+                            domains);
+            var _ = rows.update(cipher.name(), _ -> Optional.of(row));
+        }
+
+        @Override
+        public StoredFile finish() {
+            if (chunk.position() > 0) {
+                store();
+            }
+            record(chunks, Optional.of(size));
+            isOver = true;
+            return cipher.file();
+        }
+
+        @Override
+        public void close() {
+            if (!isOver) {
+                isOver = true;
+                delete(cipher.file());
+            }
+        }
+    }
+}

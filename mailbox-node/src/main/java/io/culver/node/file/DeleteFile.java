@@ -1,0 +1,42 @@
+package io.culver.node.file;
+
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+
+/** Succeeds if there is no such file. */
+@Description(
+        name = "file delete",
+        right = Right.TOKEN,
+        limitsItself = true,
+        text = "Deletes a file that was uploaded or exported over HTTP, before it expires.")
+public record DeleteFile(@Argument(label = "KEY", text = "The file's key.") String file)
+        implements Operation<FileTopic, Operation.Done> {
+    public DeleteFile {
+        var _ = new StoredFile(file);
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("delete-file");
+    }
+
+    @Override
+    public Done run(Call<FileTopic> on) {
+        StoredFiles files = on.topic().files();
+        files.requireAccess(on.caller(), new StoredFile(file));
+        files.delete(new StoredFile(file));
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("file deleted");
+    }
+}

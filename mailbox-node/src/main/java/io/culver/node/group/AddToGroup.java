@@ -1,0 +1,35 @@
+package io.culver.node.group;
+
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}. */
+@Description(
+        name = "group add",
+        right = Right.ACCOUNTS,
+        text = "Adds users to a group, which need not exist.")
+public record AddToGroup(
+        @Argument(label = "GROUP", text = "The name of the group.") GroupName group,
+        @Argument(label = "USER", text = "Login names.", repeats = true) LoginName user)
+        implements Operation<GroupTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of("add-to-group").withAccount(user).withGroup(group);
+    }
+
+    @Override
+    public Done run(Call<GroupTopic> on) {
+        on.accounts().groups().add(group, user);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {}
+}

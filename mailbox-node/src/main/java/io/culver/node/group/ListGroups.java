@@ -1,0 +1,65 @@
+package io.culver.node.group;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.node.access.Access;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Right;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** A group belongs to the domain after its @. One that does not exist has no users. */
+@Description(
+        name = "group list",
+        right = Right.LOOKUP,
+        reads = true,
+        limitsItself = true,
+        text = "Lists all groups, or the users in one.")
+public record ListGroups(
+        @Argument(label = "GROUP", text = "The group whose users are listed.")
+                Optional<GroupName> group,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<GroupTopic, ListGroups.Page>, Paged {
+
+    /** Either groups or users, in the order of their names. */
+    public record Page(List<GroupName> groups, List<LoginName> users, Optional<String> next) {}
+
+    @Override
+    public Audit audit() {
+        return group.map(Audit.of("list-group")::withGroup).orElse(Audit.of("list-groups"));
+    }
+
+    @Override
+    public Page run(Call<GroupTopic> on) {
+        Access access = on.topic().access();
+        Groups groups = on.accounts().groups();
+        Predicate<LoginName> isWanted =
+                it -> access.has(on.caller(), it) && it.value().compareTo(after.orElse("")) > 0;
+        if (group.isPresent()) {
+            List<LoginName> users =
+                    groups.users(group.get()).stream().filter(isWanted).limit(pageSize()).toList();
+            return new Page(List.of(), users, next(users));
+        }
+        List<GroupName> page = groups.list(it -> isWanted.test(it.identifier()), pageSize());
+        return new Page(page, List.of(), next(page.stream().map(GroupName::identifier).toList()));
+    }
+
+    private Optional<String> next(List<LoginName> page) {
+        return page.size() < pageSize() ? Optional.empty() : Optional.of(page.getLast().value());
+    }
+
+    @Override
+    public void print(Page page, Output out) {
+        page.groups().forEach(it -> out.line("%s", it));
+        page.users().forEach(it -> out.line("%s", it));
+    }
+}

@@ -1,0 +1,244 @@
+package io.culver.node.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.grpc.Streaming;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.access.Callers;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Continuation;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.RecordJson;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.earlier.EarlierResults;
+import io.culver.node.task.TaskTopic;
+import io.culver.proto.log.LogText;
+import io.culver.proto.mailbox.v1.DownloadRequest;
+import io.culver.proto.mailbox.v1.DownloadResponse;
+import io.culver.proto.mailbox.v1.OperationsGrpc;
+import io.culver.proto.mailbox.v1.RunRequest;
+import io.culver.proto.mailbox.v1.RunResponse;
+import io.culver.proto.mailbox.v1.UploadRequest;
+import io.culver.proto.mailbox.v1.UploadResponse;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Grpc;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import io.grpc.Status;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The gRPC service {@code culver.mailbox.v1.Operations}. Every operation passes through here. */
+public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBase {
+    private static final Context.Key<AuditedCall> CALL = Context.key("operation");
+    private static final Context.Key<Boolean> IS_EARLIER = Context.key("earlier command line");
+
+    /** Of the name of an unknown operation, in an error. */
+    private static final int NAME_LENGTH = 100;
+
+    static final int PIECE_OCTETS = 128 * 1024;
+
+    private final Dispatcher dispatcher;
+    private final Callers tokens;
+    private final Access access;
+    private final StoredFiles files;
+    private final TaskTopic tasks;
+    private final Streaming streaming;
+
+    public OperationsGrpcService(
+            Dispatcher dispatcher,
+            AccessTopic access,
+            StoredFiles files,
+            TaskTopic tasks,
+            Streaming streaming) {
+        this.dispatcher = dispatcher;
+        this.tokens = access.callers();
+        this.access = access.access();
+        this.files = files;
+        this.tasks = tasks;
+        this.streaming = streaming;
+    }
+
+    /** For callers that know the operator's token. */
+    public ServerServiceDefinition forOperator(AdministrationToken token) {
+        return serving(headers -> {
+            if (!token.isIn(headers)) {
+                throw new MailException(
+                        MailError.PERMISSION_DENIED, "The administration token is wrong");
+            }
+            return Caller.OPERATOR;
+        });
+    }
+
+    /** For HTTP front ends. They have no rights but those of their clients' tokens. */
+    public ServerServiceDefinition forFrontEnds() {
+
+        return serving(headers ->
+                Optional.ofNullable(headers.get(CallHeaders.TOKEN))
+                        .map(tokens::byToken)
+                        .orElse(Caller.NOBODY));
+    }
+
+    private ServerServiceDefinition serving(Function<Metadata, Caller> callers) {
+        return ServerInterceptors.intercept(
+                this,
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, R> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+                        Optional<InetSocketAddress> peer =
+                                call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
+                                                instanceof InetSocketAddress it
+                                        ? Optional.of(it)
+                                        : Optional.empty();
+                        var audited =
+                                new AuditedCall(
+                                        CallHeaders.announced(headers),
+                                        CallHeaders.client(headers).or(() -> peer),
+                                        () -> callers.apply(headers));
+                        return Contexts.interceptCall(
+                                Context.current()
+                                        .withValues(
+                                                CALL,
+                                                audited,
+                                                IS_EARLIER,
+                                                !headers.containsKey(CallHeaders.RESULTS)),
+                                call,
+                                headers,
+                                next);
+                    }
+                });
+    }
+
+    @Override
+    public void run(RunRequest request, StreamObserver<RunResponse> responses) {
+        AuditedCall call = CALL.get();
+        Caller caller = call.step(call::authenticate);
+        Optional<OperationType> type = dispatcher.named(request.getOperation());
+        if (type.isEmpty()) {
+            call.end(Status.Code.UNIMPLEMENTED.name());
+            String text = "unknown operation: " + LogText.of(request.getOperation(), NAME_LENGTH);
+            responses.onError(Status.UNIMPLEMENTED.withDescription(text).asRuntimeException());
+            return;
+        }
+        streaming.answer(
+                responses,
+                out -> {
+                    RunResponse last =
+                            call.step(() ->
+                                    run(
+                                            call,
+                                            request,
+                                            read(type.get(), request, caller),
+                                            caller,
+                                            out));
+                    call.end("");
+                    out.accept(last);
+                });
+    }
+
+    /** A missing token or right is named before a wrong argument. */
+    private static Operation<?, ?> read(OperationType type, RunRequest request, Caller caller) {
+        try {
+            return RecordJson.readArguments(type, request.getArguments());
+        } catch (MailException invalid) {
+            Access.requireAnyUse(type.description(), caller);
+            throw invalid;
+        }
+    }
+
+    private RunResponse run(
+            AuditedCall call,
+            RunRequest request,
+            Operation<?, ?> operation,
+            Caller caller,
+            Consumer<RunResponse> out) {
+        call.name(operation.audit());
+        access.check(operation, caller);
+        Access.requireFiles(operation, caller, files);
+        if (request.getAsTask() && operation.isTask()) {
+            return RunResponse.newBuilder().setTask(tasks.queue(operation, caller)).build();
+        }
+        Consumer<Record> progress = it -> out.accept(progress(call, operation, it, caller));
+        boolean isEarlier = IS_EARLIER.get() && caller.isOperator();
+        Record result =
+                isEarlier
+                        ? EarlierResults.run(operation, dispatcher, caller, progress)
+                        : dispatcher.run(operation, caller, Continuation.NONE, progress::accept);
+        return response(operation, result, caller);
+    }
+
+    /** A stream can last for months, so it ends when its token or its right does. */
+    private RunResponse progress(
+            AuditedCall call, Operation<?, ?> operation, Record result, Caller caller) {
+        access.check(operation, call.authenticate());
+        return response(operation, result, caller);
+    }
+
+    private RunResponse response(Operation<?, ?> operation, Record result, Caller caller) {
+        return RunResponse.newBuilder().setResult(access.shown(operation, result, caller)).build();
+    }
+
+    @Override
+    public StreamObserver<UploadRequest> upload(StreamObserver<UploadResponse> response) {
+        AuditedCall call = CALL.get();
+        call.name(Audit.of("upload-file"));
+        Caller caller = call.step(() -> Access.requireFiles(call.authenticate(), true));
+        return new ReceivedFile(call, name -> files.create(caller, name), response);
+    }
+
+    @Override
+    public void download(DownloadRequest request, StreamObserver<DownloadResponse> responses) {
+        AuditedCall call = CALL.get();
+        call.name(Audit.of("download-file"));
+        Caller caller = call.step(() -> Access.requireFiles(call.authenticate(), false));
+        streaming.answer(
+                responses, out -> call.end(call.step(() -> send(request.getFile(), caller, out))));
+    }
+
+    /** Returns the empty reason of a success. */
+    private String send(String key, Caller caller, Consumer<DownloadResponse> out) {
+
+        try {
+            files.requireAccess(caller, new StoredFile(key));
+            StoredFiles.Entry entry = files.describe(new StoredFile(key));
+            out.accept(
+                    DownloadResponse.newBuilder()
+                            .setName(entry.name())
+                            .setSize(entry.size())
+                            .build());
+            InputStream octets = files.open(new StoredFile(key));
+            for (byte[] piece = octets.readNBytes(PIECE_OCTETS);
+                    piece.length > 0;
+                    piece = octets.readNBytes(PIECE_OCTETS)) {
+                out.accept(
+                        DownloadResponse.newBuilder()
+                                .setOctets(ByteString.copyFrom(piece))
+                                .build());
+            }
+            return "";
+        } catch (IllegalArgumentException wrong) {
+            throw new MailException(MailError.INVALID, "arguments.file: " + wrong.getMessage());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

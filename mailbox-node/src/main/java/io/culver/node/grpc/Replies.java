@@ -1,0 +1,84 @@
+package io.culver.node.grpc;
+
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.proto.GrpcErrors;
+import io.culver.proto.client.ServiceCalls;
+import io.grpc.StatusException;
+import io.grpc.stub.BlockingClientCall;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The responses of a call. A failure ends it. */
+public final class Replies<T> implements AutoCloseable {
+    private final Source<T> source;
+    private final BlockingClientCall<?, ?> call;
+    private final boolean isRead;
+
+    private interface Source<T> {
+        Optional<T> read() throws StatusException, InterruptedException, TimeoutException;
+    }
+
+    /**
+     * @param isRead otherwise the outcome of a call without an answer is unknown
+     */
+    <R> Replies(
+            BlockingClientCall<?, R> call,
+            Duration silence,
+            boolean isRead,
+            Function<R, T> decode) {
+        this.source =
+                () ->
+                        Optional.ofNullable(call.read(silence.toSeconds(), TimeUnit.SECONDS))
+                                .map(decode);
+        this.call = call;
+        this.isRead = isRead;
+    }
+
+    /** Waits for the next one; empty at the end. */
+    public Optional<T> next() {
+        try {
+            return source.read();
+        } catch (StatusException e) {
+            throw isRead
+                    ? GrpcErrors.fromRead(GrpcErrors.unchecked(e))
+                    : ServiceCalls.changeFailed(e);
+        } catch (InterruptedException _) {
+            throw ServiceCalls.interrupted(call);
+        } catch (TimeoutException _) {
+            close();
+            throw new MailException(
+                    isRead ? MailError.UNAVAILABLE : MailError.OUTCOME_UNKNOWN,
+                    "the service stopped responding");
+        }
+    }
+
+    /** Passes on all that remain. The call is cancelled if the consumer fails. */
+    public void forEach(Consumer<T> consumer) {
+        try {
+            for (Optional<T> next = next(); next.isPresent(); next = next()) {
+                consumer.accept(next.get());
+            }
+        } finally {
+            close();
+        }
+    }
+
+    /** Waits for the end; empty if none remained. */
+    public Optional<T> last() {
+        var last = new AtomicReference<Optional<T>>(Optional.empty());
+        forEach(it -> last.set(Optional.of(it)));
+        return last.get();
+    }
+
+    /** Cancels the call, from any thread. */
+    @Override
+    public void close() {
+        call.cancel("the receiver has ended", null);
+    }
+}

@@ -1,0 +1,131 @@
+package io.culver.node.listing;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Quota;
+import io.culver.model.QuotaResource;
+import io.culver.node.api.Call;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/** The filters of {@link ListAccounts}. Keeps what it reads, for the result of one call. */
+final class AccountFilter implements AccountWalk.Filter {
+    private static final double NEARLY_FULL = 0.9;
+
+    private final ListAccounts wanted;
+    private final Accounts accounts;
+    private final AccountOwners owners;
+    private final Map<AccountId, Instant> lastLogins = new HashMap<>();
+    private final Map<AccountId, Quota> quotas = new HashMap<>();
+
+    AccountFilter(ListAccounts wanted, Call<ListingTopic> on) {
+        this.wanted = wanted;
+        accounts = on.accounts();
+        owners = on.topic().owners();
+    }
+
+    @Override
+    public boolean isSelective() {
+        return wanted.disabled() || reads();
+    }
+
+    @Override
+    public boolean reads() {
+        return wanted.nearlyFull() || wanted.notLoggedInSince().isPresent();
+    }
+
+    @Override
+    public List<DirectoryEntry> select(List<DirectoryEntry> entries) {
+        List<DirectoryEntry> left =
+                entries.stream().filter(it -> it.isDisabled() || !wanted.disabled()).toList();
+        if (wanted.notLoggedInSince().isPresent()) {
+            Instant since = wanted.notLoggedInSince().get();
+            readLastLogins(left);
+            left =
+                    left.stream()
+                            .filter(it ->
+                                    lastLogins
+                                            .getOrDefault(it.account(), Instant.MIN)
+                                            .isBefore(since))
+                            .toList();
+        }
+        if (wanted.nearlyFull()) {
+            readQuotas(left, owners::currentQuota);
+            left =
+                    left.stream()
+                            .filter(it -> quota(it).filter(AccountFilter::isNearlyFull).isPresent())
+                            .toList();
+        }
+        return left;
+    }
+
+    private static boolean isNearlyFull(Quota quota) {
+        return Stream.of(QuotaResource.STORAGE, QuotaResource.MESSAGE)
+                .anyMatch(resource ->
+                        quota.limits()
+                                .of(resource)
+                                .filter(limit ->
+                                        quota.usage().getOrDefault(resource, 0L)
+                                                >= NEARLY_FULL * limit)
+                                .isPresent());
+    }
+
+    /** Selected accounts, with what was requested of them. */
+    List<ListedAccount> describe(List<DirectoryEntry> entries) {
+        if ((wanted.details() || wanted.usage()) && wanted.notLoggedInSince().isEmpty()) {
+            readLastLogins(entries);
+        }
+        if (wanted.usage() && !wanted.nearlyFull()) {
+            readQuotas(entries, owners::quota);
+        }
+        return entries.stream()
+                .map(it ->
+                        ListedAccount.of(
+                                it, Optional.ofNullable(lastLogins.get(it.account())), quota(it)))
+                .toList();
+    }
+
+    private Optional<Quota> quota(DirectoryEntry entry) {
+        return Optional.ofNullable(quotas.get(entry.account()));
+    }
+
+    private void readLastLogins(List<DirectoryEntry> entries) {
+        entries.stream()
+                .map(DirectoryEntry::account)
+                .gather(Gatherers.windowFixed(ListingLimits.EXAMINED))
+                .forEach(it -> lastLogins.putAll(accounts.lastLogins(it)));
+    }
+
+    private void readQuotas(List<DirectoryEntry> entries, Function<AccountId, Quota> read) {
+        entries.stream()
+                .map(DirectoryEntry::account)
+                .gather(
+                        Gatherers.mapConcurrent(
+                                MailboxLimits.QUOTAS_AT_ONCE, it -> tryReading(it, read)))
+                .forEach(quotas::putAll);
+    }
+
+    /** A damaged account, or one that was just deleted, must not prevent the others. */
+    private static Map<AccountId, Quota> tryReading(
+            AccountId account, Function<AccountId, Quota> read) {
+        try {
+            return Map.of(account, read.apply(account));
+        } catch (MailException e) {
+            if (e.error() == MailError.UNAVAILABLE) {
+                throw e;
+            }
+            return Map.of();
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.culver.node.listing;
+
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Topic;
+import java.util.List;
+import java.util.Map;
+
+/** Lists of accounts. */
+public record ListingTopic(
+        AccountOwners owners, HostedDomains domains, NameForms forms, Access access)
+        implements Topic {
+    public static final Commands<ListingTopic> COMMANDS =
+            new Commands<>(List.of(ListAccounts.class, FindAccounts.class), Map.of());
+
+    public static ListingTopic of(MailboxService core, AccessTopic access) {
+
+        return new ListingTopic(
+                core.mail().owners(),
+                core.accounts().domains(),
+                core.accounts().forms(),
+                access.access());
+    }
+}

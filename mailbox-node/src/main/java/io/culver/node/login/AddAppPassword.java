@@ -1,0 +1,100 @@
+package io.culver.node.login;
+
+import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.Network;
+import io.culver.model.Secret;
+import io.culver.model.login.AppPassword;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails as {@link AppPasswords#add} does. */
+@Description(
+        name = "account app-password add",
+        right = Right.ACCOUNTS,
+        users = true,
+        text = "Adds an app password and prints it. It cannot be shown again.")
+public record AddAppPassword(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "DEVICE", text = "What the user calls it.") String name,
+        @Argument(option = "--expires", label = "TIME", text = "When it ends.")
+                Optional<Instant> expires,
+        @Argument(
+                        option = "--network",
+                        label = "NETWORK",
+                        text = "Accepts it only from there, such as 192.0.2.0/24. Repeatable.")
+                List<Network> networks,
+        @Argument(
+                        option = "--read-only",
+                        text = "Lets its sessions read mail, but change and send nothing.")
+                boolean readOnly,
+        @Argument(option = "--no-send", text = "Refuses it for sending through the MTA.")
+                boolean noSend,
+        @Argument(option = "--send-only", text = "Accepts it only for sending through the MTA.")
+                boolean sendOnly,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<LoginTopic, AddAppPassword.Added> {
+
+    /** The new password. */
+    public record Added(Secret password) {}
+
+    public AddAppPassword {
+        networks =
+                new AppPassword.Terms(
+                                name,
+                                expires,
+                                networks,
+                                AppPassword.Access.of(readOnly, noSend, sendOnly))
+                        .networks();
+    }
+
+    public static AddAppPassword of(
+            LoginName account, AppPassword.Terms terms, Optional<Secret> presentPassword) {
+        return new AddAppPassword(
+                account,
+                terms.name(),
+                terms.expires(),
+                terms.networks(),
+                terms.isReadOnly(),
+                terms.access() == AppPassword.Access.NO_SEND,
+                terms.access() == AppPassword.Access.SEND_ONLY,
+                presentPassword);
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of(noSend || sendOnly ? "add-restricted-app-password" : "add-app-password")
+                .withAccount(account);
+    }
+
+    @Override
+    public Added run(Call<LoginTopic> on) {
+        var terms =
+                new AppPassword.Terms(
+                        name, expires, networks, AppPassword.Access.of(readOnly, noSend, sendOnly));
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        on.topic().ownPassword().require(on.caller(), entry, presentPassword);
+        var added = new Added(on.topic().appPasswords().add(entry.account(), terms));
+        on.topic()
+                .trail()
+                .record(on.caller(), entry.account(), AccessTrail.Kind.APP_PASSWORD_ADDED, name);
+        return added;
+    }
+
+    @Override
+    public void print(Added added, Output out) {
+        out.line("%s", TextForms.format(added.password()));
+    }
+}

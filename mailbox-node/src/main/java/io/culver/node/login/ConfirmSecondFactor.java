@@ -1,0 +1,61 @@
+package io.culver.node.login;
+
+import io.culver.accounts.credential.OneTimeCode;
+import io.culver.accounts.credential.SecondFactors;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Optional;
+
+/** Fails as {@link SecondFactors#confirm} and {@link OwnPassword#require} do. */
+@Description(
+        name = "second-factor confirm",
+        right = Right.ACCOUNTS,
+        users = true,
+        text = {
+            "Turns one-time codes on, if the authenticator app makes the right one.",
+            "This ends the sessions that the password alone has opened."
+        })
+public record ConfirmSecondFactor(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "SEED", text = "The seed that begin has made.") Seed seed,
+        @Argument(label = "CODE", text = "The six digits that the app shows now.") String code,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<LoginTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("confirm-second-factor").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<LoginTopic> on) {
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        on.topic()
+                .secondFactors()
+                .confirm(
+                        entry.account(),
+                        OneTimeCode.parseSeed(seed.value()),
+                        code.replace(" ", ""),
+                        () ->
+                                on.topic()
+                                        .ownPassword()
+                                        .require(on.caller(), entry, presentPassword));
+        on.topic().trail().record(on.caller(), entry.account(), AccessTrail.Kind.SECOND_FACTOR_ON);
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("password of %s needs a one-time code", account);
+    }
+}

@@ -1,0 +1,43 @@
+package io.culver.node.login;
+
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Succeeds also if there were no wrong passwords. */
+@Description(
+        name = "limit release",
+        right = Right.SESSIONS,
+        text = "Forgets wrong passwords, so that the next login attempt need not wait.")
+public record ReleaseLogins(
+        @Argument(label = "USER|ADDRESS", text = "A login name, or a client's address.")
+                UserOrAddress target)
+        implements Operation<LoginTopic, ReleaseLogins.Released> {
+
+    /** Whether there were wrong passwords, and the number of nodes that did not respond. */
+    public record Released(boolean released, int silentNodes) {}
+
+    @Override
+    public Audit audit() {
+        return new Audit("release-logins", target.counted(), "", "");
+    }
+
+    @Override
+    public Released run(Call<LoginTopic> on) {
+        var released = on.topic().held().release(target.counted());
+        return new Released(released.value(), released.silentNodes());
+    }
+
+    @Override
+    public void print(Released result, Output out) {
+        out.line("%s %s", target, result.released() ? "released" : "had no wrong passwords");
+        if (result.silentNodes() > 0) {
+            out.note(result.silentNodes() + " mailbox nodes did not respond");
+            out.fails();
+        }
+    }
+}

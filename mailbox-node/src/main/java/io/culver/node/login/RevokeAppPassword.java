@@ -1,0 +1,43 @@
+package io.culver.node.login;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Fails with {@code CANNOT} if the account has none of this name. */
+@Description(
+        name = "account app-password revoke",
+        right = Right.SESSIONS,
+        users = true,
+        text = "Deletes an app password, and ends the sessions that it opened.")
+public record RevokeAppPassword(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "DEVICE", text = "What the user calls it.") String name)
+        implements Operation<LoginTopic, Operation.Done> {
+
+    @Override
+    public Audit audit() {
+        return Audit.of("revoke-app-password").withAccount(account);
+    }
+
+    @Override
+    public Done run(Call<LoginTopic> on) {
+        AccountId id = on.accounts().find(account);
+        on.topic().appPasswords().revoke(id, name);
+        on.topic().trail().record(on.caller(), id, AccessTrail.Kind.APP_PASSWORD_REVOKED, name);
+
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("app password %s of %s revoked", name, account);
+    }
+}

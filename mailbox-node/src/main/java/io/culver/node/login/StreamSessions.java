@@ -1,0 +1,70 @@
+package io.culver.node.login;
+
+import io.culver.model.LoginName;
+import io.culver.model.login.SessionFilter;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * For the command of {@link ListSessions}: queries the front ends once, and reports their sessions
+ * as they come. The last result has none, but the number of silent front ends.
+ */
+@Description(
+        name = "session stream",
+        right = Right.SYSTEM,
+        reads = true,
+        reportsProgress = true,
+        isForConsole = true,
+        text = "Reports all sessions, in no particular order.")
+public record StreamSessions(
+        @Argument(label = "NAME", text = "Only the sessions of this account.")
+                Optional<LoginName> account)
+        implements Operation<LoginTopic, ListSessions.Listed> {
+
+    @Override
+    public Audit audit() {
+        return new ListSessions(account, Optional.empty(), Optional.empty()).audit();
+    }
+
+    @Override
+    public ListSessions.Listed run(Call<LoginTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public ListSessions.Listed run(Call<LoginTopic> on, Consumer<ListSessions.Listed> progress) {
+        SessionFilter filter =
+                account.map(on.accounts()::find)
+                        .<SessionFilter>map(SessionFilter.OfAccount::new)
+                        .orElseGet(SessionFilter.All::new);
+        Instant now = on.topic().clock().instant();
+        int silent =
+                on.topic()
+                        .sessions()
+                        .list(
+                                filter,
+                                page ->
+                                        progress.accept(
+                                                new ListSessions.Listed(
+                                                        page.stream()
+                                                                .map(it ->
+                                                                        ListSessions.session(
+                                                                                it, now))
+                                                                .toList(),
+                                                        0,
+                                                        Optional.empty())));
+        return new ListSessions.Listed(List.of(), silent, Optional.empty());
+    }
+
+    @Override
+    public void print(ListSessions.Listed listed, Output out) {}
+}

@@ -1,0 +1,42 @@
+package io.culver.node.mailbox;
+
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Topic;
+import java.util.List;
+import java.util.Map;
+
+/** Mailboxes, and who shares them. */
+public record MailboxTopic(
+        AccountOwners owners, AclIdentifiers identifiers, Access access, OwnPassword ownPassword)
+        implements Topic {
+    public static final Commands<MailboxTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            CreateMailbox.class,
+                            DeleteMailbox.class,
+                            ListMailboxes.class,
+                            ListShares.class,
+                            RenameMailbox.class,
+                            SetMailboxSeen.class,
+                            SetMailboxUse.class,
+                            ShareMailbox.class,
+                            ShowMailboxRights.class),
+                    Map.of(
+                            "mailbox",
+                            "Lists, changes and shares mailboxes, and sets which one is for sent mail and the like."));
+
+    public static MailboxTopic of(MailboxService core, AccessTopic access) {
+
+        return new MailboxTopic(
+                core.mail().owners(),
+                core.mail().identifiers(),
+                access.access(),
+                access.ownPassword());
+    }
+}

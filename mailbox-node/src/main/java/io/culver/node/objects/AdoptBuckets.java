@@ -1,0 +1,37 @@
+package io.culver.node.objects;
+
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/**
+ * Fails with {@code UNAVAILABLE} if a bucket belongs to another installation, or cannot be used.
+ */
+@Description(
+        name = "objects adopt",
+        right = Right.SYSTEM,
+        takesLong = true,
+        text = {
+            "Takes over buckets that another copy of this store has used, or that are empty.",
+            "For a restored backup. Stop the other copy first: objects that only it knows will be deleted."
+        })
+public record AdoptBuckets() implements Operation<ObjectsTopic, Operation.Done> {
+    @Override
+    public Audit audit() {
+        return Audit.of("adopt-buckets");
+    }
+
+    @Override
+    public Done run(Call<ObjectsTopic> on) {
+        on.topic().commands().adopt();
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("buckets adopted");
+    }
+}

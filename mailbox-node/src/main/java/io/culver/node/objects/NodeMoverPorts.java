@@ -1,0 +1,88 @@
+package io.culver.node.objects;
+
+import io.culver.mailbox.contents.DamagedContents;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.peer.Capability;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.search.TextSearch;
+import io.culver.model.AccountId;
+import io.culver.model.BlobId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.SearchCriteria;
+import io.culver.node.objects.move.ContentAges;
+import io.culver.node.objects.move.MoverPorts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * What moving uses of a mailbox node.
+ *
+ * @param indexes has the manifests of index copies
+ */
+public record NodeMoverPorts(
+        AccountOwners owners,
+        TextSearch search,
+        IndexCopies indexes,
+        Peers peers,
+        DamagedContents damages)
+        implements MoverPorts {
+    /** A search that finds nothing, and waits for the index as any other. */
+    private static final SearchCriteria ANY =
+            new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");
+
+    @Override
+    public ContentAges survey(AccountId account) {
+        try {
+            return ContentAges.of(owners.peek(account));
+        } catch (MailException failure) {
+            if (failure.error() == MailError.UNAVAILABLE && owners.isFollowing(account)) {
+                throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account is not open yet");
+            }
+            throw failure;
+        }
+    }
+
+    @Override
+    public void awaitIndex(AccountId account) {
+        ModSeq last = owners.lastChanges(List.of(account)).get(account);
+        if (last == null) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account accepts no changes");
+        }
+        try {
+            var _ = search.query(account, List.of(ANY), last, Duration.ZERO);
+        } catch (MailException e) {
+            throw new MailException(
+                    e.error(),
+                    "Rows stay until the search index has their mail: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void requireReadersEverywhere() {
+        Optional<String> node = peers.without(Capability.BUCKET).map(Peers.Node::name);
+        if (node.isPresent()) {
+            throw new MailException(
+                    MailError.UNAVAILABLE,
+                    "Rows stay while mailbox node %s has no bucket, or an earlier version"
+                            .formatted(node.get()));
+        }
+    }
+
+    @Override
+    public Set<UUID> indexFiles(AccountId account) {
+        return indexes.blobs(account).stream().map(BlobId::value).collect(Collectors.toSet());
+    }
+
+    @Override
+    public void damaged(AccountId account, EmailId email) {
+        damages.report(account, email);
+    }
+}

@@ -1,0 +1,96 @@
+package io.culver.node.objects.move;
+
+import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.model.EmailId;
+import io.culver.node.objects.domain.Label;
+import io.culver.node.objects.domain.ObjectTimes;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Chooses the messages of an account that move now. */
+final class MessagesToMove {
+    private final ContentAges survey;
+    private final ObjectTimes times;
+    private final Instant now;
+    private final boolean isCommand;
+
+    /** Contents in no mailbox move if their ids are in this range. */
+    private final long othersFrom;
+
+    private final long othersTo;
+
+    /** Later contents do not count for a command. */
+    private final long last;
+
+    /**
+     * @param now for a command, when it began
+     * @param isCommand whether old mail moves without waiting for its neighbours
+     * @param scanned as in the account's schedule
+     */
+    MessagesToMove(
+            ContentAges survey, ObjectTimes times, Instant now, boolean isCommand, long scanned) {
+        this.survey = survey;
+        this.times = times;
+        this.now = now;
+        this.isCommand = isCommand;
+        othersFrom = scanned;
+        othersTo = survey.lastSavedBy(now.minus(patience()));
+        last = isCommand ? survey.lastSavedBy(now) : Long.MAX_VALUE;
+    }
+
+    private Duration patience() {
+        return times.after().multipliedBy(ObjectLimits.PATIENCE);
+    }
+
+    /** The partitions in which something may move. */
+    NavigableSet<Long> partitions() {
+        NavigableSet<Long> all = new TreeSet<>(survey.partitions());
+        if (othersFrom < othersTo) {
+            survey.partitions(othersFrom, othersTo).forEach(all::add);
+        }
+        return all;
+    }
+
+    /** Below which id no upload can add a content any more, and all have been looked at. */
+    long scanned() {
+        return Math.max(
+                othersFrom,
+                Math.min(othersTo, survey.lastSavedBy(now.minus(RetentionLimits.LEAST_AGE))));
+    }
+
+    /**
+     * The ids that move, ascending. Mail waits until its partition is complete and old, or until
+     * some of it has waited too long. Expunged mail usually expires before it is due.
+     */
+    List<EmailId> of(long partition, Label label, Visit visit) {
+        Set<EmailId> named = label.emails(_ -> true);
+        List<EmailId> unnamed =
+                ContentAges.ids(partition)
+                        .filter(it -> !named.contains(it) && it.value() <= last)
+                        .toList();
+        List<Instant> ages =
+                unnamed.stream().filter(survey::contains).map(survey::since).sorted().toList();
+        boolean isDue = isCommand;
+        if (!ages.isEmpty()) {
+            Instant due = ages.getFirst().plus(patience());
+            Instant allOld = ages.getLast().plus(times.after());
+            due = survey.isComplete(partition) && allOld.isBefore(due) ? allOld : due;
+            isDue |= !due.isAfter(now);
+            if (due.isAfter(now)) {
+                visit.dueAt(due);
+            }
+        }
+        Instant old = isDue ? now.minus(times.after()) : Instant.MIN;
+        return unnamed.stream()
+                .filter(it ->
+                        survey.contains(it)
+                                ? !survey.since(it).isAfter(old)
+                                : it.value() >= othersFrom && it.value() < othersTo)
+                .toList();
+    }
+}

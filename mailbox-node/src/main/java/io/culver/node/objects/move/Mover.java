@@ -1,0 +1,274 @@
+package io.culver.node.objects.move;
+
+import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.objects.access.ObjectEnvironment;
+import io.culver.node.objects.domain.Installation;
+import io.culver.node.objects.domain.Label;
+import io.culver.node.objects.domain.Location;
+import io.culver.node.objects.domain.ObjectName;
+import io.culver.node.objects.domain.Parcel;
+import io.culver.node.objects.domain.Parcel.Stage;
+import io.culver.node.objects.domain.Schedule;
+import io.culver.storage.bucket.Bucket;
+import io.culver.storage.bucket.BucketException;
+import io.culver.storage.bucket.BucketFault;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Visits accounts, and does all that is due for their parcels. Any number of nodes may do so at
+ * once. Thread-safe.
+ */
+public final class Mover {
+    /** How often a command looks whether another node has finished a step. */
+    private static final Duration POLL = Duration.ofSeconds(2);
+
+    private final ObjectEnvironment environment;
+    private final MoverPorts neighbours;
+    private final Pace pace;
+    private final Packer packer;
+    private final ParcelCheck check;
+    private final RowDeletion deletion;
+
+    /**
+     * Moves nothing yet.
+     *
+     * @param blobs reads from rows and from parcels
+     */
+    public Mover(ObjectEnvironment environment, MoverPorts neighbours, BlobStore blobs) {
+        this.environment = environment;
+        this.neighbours = neighbours;
+        pace = new Pace(environment);
+        packer = new Packer(environment, neighbours, blobs.uncached(), pace);
+        check = new ParcelCheck(environment, pace);
+        deletion = new RowDeletion(environment, neighbours, check);
+    }
+
+    /**
+     * Visits an account if its schedule says so, which costs one read. Fails with {@link
+     * BucketException} or a refusal.
+     */
+    public void visitIfDue(AccountId account, Tally tally) {
+        Schedule schedule = environment.records().schedule(account);
+        Instant now = environment.now();
+        if (!schedule.due().isAfter(now) || schedule.due().isAfter(now.plus(interval()))) {
+            visit(account, schedule, Optional.empty(), tally);
+        }
+    }
+
+    /**
+     * Moves all old mail of an account, without waiting for its partitions to fill.
+     *
+     * @param begun when the command began; later mail does not count
+     */
+    public void visitNow(AccountId account, Instant begun, Tally tally) {
+        visit(account, environment.records().schedule(account), Optional.of(begun), tally);
+    }
+
+    /** Whether no return has stopped moving. */
+    public boolean isMoving() {
+        return environment
+                .records()
+                .installation()
+                .filter(it -> it.direction() == Installation.Direction.TO_BUCKETS)
+                .isPresent();
+    }
+
+    /** Mail that arrives now is not due before. */
+    private Duration interval() {
+        return Collections.min(List.of(environment.times().after(), ObjectLimits.VISIT));
+    }
+
+    private void visit(AccountId account, Schedule schedule, Optional<Instant> begun, Tally tally) {
+        environment.watch().requireSound();
+        if (!isMoving()) {
+            throw new MailException(MailError.CANNOT, "'culver objects return' has stopped moving");
+        }
+        Instant now = environment.now();
+        ContentAges survey = neighbours.survey(account);
+        var visit = new Visit(account, survey, tally, now.plus(interval()));
+        var choice =
+                new MessagesToMove(
+                        survey,
+                        environment.times(),
+                        begun.orElse(now),
+                        begun.isPresent(),
+                        schedule.scanned());
+        boolean isAudit =
+                !schedule.audited()
+                        .isAfter(begun.orElseGet(() -> now.minus(environment.times().audit())));
+        var partitions = new Partitions(visit, choice, isAudit);
+        environment.keys().reseal(account);
+        partitions.visitAll();
+        environment
+                .records()
+                .setSchedule(
+                        account,
+                        new Schedule(
+                                visit.due(), isAudit ? now : schedule.audited(), choice.scanned()));
+    }
+
+    /** The partitions of one visit. */
+    private final class Partitions {
+        private final Visit visit;
+        private final AccountId account;
+        private final MessagesToMove choice;
+        private final boolean isAudit;
+
+        /** For each bucket, the sizes of the account's objects; listed at first use. */
+        private final List<Map<String, Long>> listed = new ArrayList<>();
+
+        /** Of a partition; the others are visited all the same. */
+        private Optional<RuntimeException> failure = Optional.empty();
+
+        Partitions(Visit visit, MessagesToMove choice, boolean isAudit) {
+            this.visit = visit;
+            this.account = visit.account();
+            this.choice = choice;
+            this.isAudit = isAudit;
+        }
+
+        void visitAll() {
+            NavigableSet<Long> unlabelled = choice.partitions();
+            environment
+                    .records()
+                    .forEachLabel(
+                            account,
+                            0,
+                            (partition, label) -> {
+                                unlabelled.remove(partition);
+                                tryVisit(partition, label);
+                            });
+            unlabelled.forEach(it -> tryVisit(it, () -> Label.EMPTY));
+            if (failure.isPresent()) {
+                throw failure.get();
+            }
+        }
+
+        private void tryVisit(long partition, Supplier<Label> label) {
+            try {
+                environment.watch().requireSound();
+                visit(partition, label.get());
+            } catch (BucketException e) {
+                if (e.fault() != BucketFault.FORGETS || !environment.watch().isSound()) {
+                    throw e;
+                }
+                failure = Optional.of(e);
+            } catch (MailException e) {
+                if (e.error() != MailError.CORRUPTION) {
+                    throw e;
+                }
+                failure = Optional.of(e);
+            }
+        }
+
+        private void visit(long partition, Label listed) {
+            Label label =
+                    forEach(
+                            partition,
+                            listed,
+                            this::isAbandoned,
+                            it ->
+                                    environment
+                                            .records()
+                                            .changeLabel(
+                                                    account,
+                                                    partition,
+                                                    now -> now.dropping(it.id(), Stage.PLANNED)));
+            label =
+                    forEach(
+                            partition,
+                            label,
+                            it ->
+                                    isAudit
+                                            && it.stage().isInstalled()
+                                            && it.copies() >= environment.buckets().size()
+                                            && !isListed(it),
+                            it -> check.isPresent(visit, partition, it));
+            Set<EmailId> pending = label.emails(it -> !it.stage().isInstalled());
+            label =
+                    forEach(
+                            partition,
+                            label,
+                            it -> needsRewriting(it) && Collections.disjoint(it.emails(), pending),
+                            it -> packer.rewrite(visit, partition, it));
+            List<EmailId> chosen = choice.of(partition, label, visit);
+            if (!chosen.isEmpty()) {
+                packer.pack(visit, chosen, Optional.empty());
+                label = environment.records().label(account, partition);
+            }
+            label =
+                    forEach(
+                            partition,
+                            label,
+                            this::hasSettled,
+                            it -> pace.withParcel(() -> check.install(visit, partition, it)));
+            label.installed().forEach(it -> deletion.run(visit, partition, it));
+            if (label.parcels().stream().anyMatch(it -> it.stage() == Stage.PLANNED)) {
+                visit.waitsUntil(environment.now().plus(POLL));
+            }
+        }
+
+        /** Runs a step for the parcels that need it, and returns the label as it is then. */
+        private Label forEach(
+                long partition, Label label, Predicate<Parcel> isNeeded, Consumer<Parcel> step) {
+            List<Parcel> parcels = label.parcels().stream().filter(isNeeded).toList();
+            parcels.forEach(step);
+            return parcels.isEmpty() ? label : environment.records().label(account, partition);
+        }
+
+        private boolean isAbandoned(Parcel parcel) {
+            return parcel.stage() == Stage.PLANNED
+                    && !packer.isWriting(parcel.id())
+                    && !parcel.since()
+                            .plus(environment.times().abandon())
+                            .isAfter(environment.now());
+        }
+
+        private boolean needsRewriting(Parcel parcel) {
+            return parcel.stage().isInstalled()
+                    && (parcel.copies() < environment.buckets().size() || parcel.isSparse());
+        }
+
+        private boolean hasSettled(Parcel parcel) {
+            Instant due = parcel.since().plus(environment.times().settle());
+            if (parcel.stage() == Stage.WRITTEN && due.isAfter(environment.now())) {
+                visit.waitsUntil(due);
+                return false;
+            }
+            return parcel.stage() == Stage.WRITTEN;
+        }
+
+        private boolean isListed(Parcel parcel) {
+            for (Bucket bucket :
+                    environment.buckets().subList(listed.size(), environment.buckets().size())) {
+                Map<String, Long> sizes = new HashMap<>();
+                bucket.list(ObjectName.prefix(account), it -> sizes.put(it.object(), it.octets()));
+                listed.add(sizes);
+            }
+            Location last = parcel.last(account);
+            return last.lastChunks().stream()
+                    .map(last::extent)
+                    .allMatch(end ->
+                            listed.stream()
+                                    .allMatch(
+                                            it -> it.getOrDefault(end.object(), 0L) >= end.end()));
+        }
+    }
+}

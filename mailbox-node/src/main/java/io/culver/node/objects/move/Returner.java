@@ -1,0 +1,226 @@
+package io.culver.node.objects.move;
+
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.node.objects.access.ObjectEnvironment;
+import io.culver.node.objects.domain.Installation;
+import io.culver.node.objects.domain.Label;
+import io.culver.node.objects.domain.Parcel;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Brings the octets of parcels back into the store's rows, and drops the parcels. Thread-safe. */
+public final class Returner {
+    private final ObjectEnvironment environment;
+    private final MoverPorts neighbours;
+    private final BlobStore source;
+    private final BlobStore rows;
+    private final Pace pace;
+
+    /**
+     * Returns nothing yet.
+     *
+     * @param blobs reads from rows and from parcels
+     */
+    public Returner(ObjectEnvironment environment, MoverPorts neighbours, BlobStore blobs) {
+        this.environment = environment;
+        this.neighbours = neighbours;
+        source = blobs.uncached();
+        rows = environment.store().blobs().uncached();
+        pace = new Pace(environment);
+    }
+
+    /** Stops moving on all nodes, and returns the number of this return. */
+    public int begin() {
+        return environment
+                .records()
+                .changeInstallation(it -> it.withDirection(Installation.Direction.RETURNING))
+                .returns();
+    }
+
+    /**
+     * Lets earlier versions open the store again. To be called after a pass over all accounts in
+     * which nothing was left. Fails with {@code UNAVAILABLE} if moving was resumed meanwhile.
+     */
+    public void end(int number) {
+        Installation ended =
+                environment
+                        .records()
+                        .changeInstallation(it ->
+                                it.returns() == number
+                                                && it.direction()
+                                                        == Installation.Direction.RETURNING
+                                        ? it.withDirection(Installation.Direction.RETURNED)
+                                        : it);
+        if (ended.direction() != Installation.Direction.RETURNED) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "Another command has changed the direction meanwhile");
+        }
+        environment.store().parcels().needsBucket().set(false);
+    }
+
+    /** Returns the mail of an account. The tally gets what is left. */
+    public void visit(AccountId account, Tally tally) {
+        environment
+                .records()
+                .forEachLabel(
+                        account,
+                        0,
+                        (partition, listed) -> {
+                            Label label = listed.get();
+                            if (label.parcels().stream()
+                                    .anyMatch(it -> it.stage() == Parcel.Stage.ALONE)) {
+                                // If this return is given up, the rows that it has written are
+                                // deleted again.
+                                label =
+                                        environment
+                                                .records()
+                                                .changeLabel(
+                                                        account,
+                                                        partition,
+                                                        it ->
+                                                                it.map(parcel ->
+                                                                        parcel.stage()
+                                                                                        == Parcel
+                                                                                                .Stage
+                                                                                                .ALONE
+                                                                                ? parcel.at(
+                                                                                        Parcel.Stage
+                                                                                                .DELETING,
+                                                                                        environment
+                                                                                                .now())
+                                                                                : parcel));
+                            }
+                            if (label.deletingUntil().isAfter(environment.now())) {
+                                tally.waitsUntil(label.deletingUntil());
+                                return;
+                            }
+                            long skipped = tally.count(Tally.Kind.SKIPPED);
+                            for (Parcel parcel : label.parcels()) {
+                                bringBack(account, partition, label, parcel, tally);
+                            }
+                            if (tally.count(Tally.Kind.SKIPPED) == skipped
+                                    && !environment
+                                            .records()
+                                            .label(account, partition)
+                                            .parcels()
+                                            .isEmpty()) {
+                                tally.waitsUntil(environment.now());
+                            }
+                        });
+    }
+
+    private void bringBack(
+            AccountId account, long partition, Label label, Parcel parcel, Tally tally) {
+        List<EmailId> wanted = parcel.stage().mayLackRows() ? parcel.emails() : List.of();
+        List<Content> contents =
+                List.copyOf(Content.all(environment.store().messages(), account, wanted).values());
+        Set<EmailId> damaged = write(account, contents);
+        damaged.addAll(withDamagedMeta(account, wanted, contents));
+        Set<EmailId> left = notInRows(account, contents);
+        left.addAll(damaged);
+        deleteExpired(account, contents);
+        Label after =
+                environment
+                        .records()
+                        .changeLabel(
+                                account,
+                                partition,
+                                it ->
+                                        it.deletingUntil().equals(label.deletingUntil())
+                                                        && it.parcel(parcel.id())
+                                                                .map(Parcel::since)
+                                                                .equals(Optional.of(parcel.since()))
+                                                ? it.changing(
+                                                        parcel.id(),
+                                                        parcel.stage(),
+                                                        same ->
+                                                                same.without(email ->
+                                                                        !left.contains(email)))
+                                                : it);
+        damaged.retainAll(after.emails(_ -> true));
+        damaged.forEach(it -> neighbours.damaged(account, it));
+        tally.add(Tally.Kind.SKIPPED, damaged.size());
+        tally.add(
+                Tally.Kind.RETURNED,
+                contents.stream().filter(it -> !left.contains(it.email())).count());
+    }
+
+    private List<EmailId> withDamagedMeta(
+            AccountId account, List<EmailId> wanted, List<Content> intact) {
+        Set<EmailId> known = intact.stream().map(Content::email).collect(Collectors.toSet());
+        return wanted.stream()
+                .filter(it -> !known.contains(it))
+                .filter(it -> Content.exists(environment.store().messages(), account, it))
+                .toList();
+    }
+
+    /** A deletion by a node with a fast clock hides rows that are written after it. */
+    private Set<EmailId> notInRows(AccountId account, List<Content> contents) {
+        var written = new ChunkSource(rows, account, contents);
+        return contents.stream()
+                .filter(content ->
+                        !IntStream.range(0, content.blob().chunks())
+                                .allMatch(it -> written.chunk(content, it).isPresent()))
+                .map(Content::email)
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** Returns the messages that cannot be read. */
+    private Set<EmailId> write(AccountId account, List<Content> contents) {
+        Set<EmailId> unreadable = new HashSet<>();
+        var chunks = new ChunkSource(source, account, contents);
+        var writes = new PendingWrites(environment.threads());
+        try {
+            contents.stream()
+                    .filter(it -> !write(it, chunks, writes))
+                    .forEach(it -> unreadable.add(it.email()));
+        } finally {
+            writes.await();
+        }
+        writes.throwFailure();
+        return unreadable;
+    }
+
+    /** Never beside the meta, which may have expired meanwhile. */
+    private boolean write(Content content, ChunkSource chunks, PendingWrites writes) {
+        for (int index = 0; index < content.blob().chunks(); index++) {
+            Optional<Octets> chunk = chunks.chunk(content, index);
+            if (chunk.isEmpty()) {
+                return false;
+            }
+            int number = index;
+            writes.begin(() -> rows.put(content.blob().id(), number, chunk.get()));
+            pace.chunk(chunk.get().size());
+        }
+        return true;
+    }
+
+    /** A content that has expired meanwhile has got rows again. */
+    private void deleteExpired(AccountId account, List<Content> contents) {
+        Set<EmailId> living =
+                Content.all(
+                                environment.store().messages(),
+                                account,
+                                contents.stream().map(Content::email).toList())
+                        .keySet();
+        Map<EmailId, Blob> expired =
+                contents.stream()
+                        .filter(it -> !living.contains(it.email()))
+                        .collect(Collectors.toMap(Content::email, Content::blob));
+        if (!expired.isEmpty()) {
+            rows.deleteOctets(account, expired);
+        }
+    }
+}

@@ -1,0 +1,186 @@
+package io.culver.node.objects.move;
+
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.node.objects.access.ObjectEnvironment;
+import io.culver.node.objects.domain.Installation;
+import io.culver.node.objects.domain.Label;
+import io.culver.node.objects.domain.PackedMessage;
+import io.culver.node.objects.domain.Parcel;
+import io.culver.node.objects.domain.Parcel.Stage;
+import io.culver.storage.NeedsBucket;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Deletes the rows with the octets of installed parcels. Thread-safe.
+ *
+ * <p>The label records a lease first. A return waits for its end, so no deletion follows the rows
+ * that it writes.
+ */
+final class RowDeletion {
+    private final ObjectEnvironment environment;
+    private final MoverPorts neighbours;
+    private final ParcelCheck check;
+
+    RowDeletion(ObjectEnvironment environment, MoverPorts neighbours, ParcelCheck check) {
+        this.environment = environment;
+        this.neighbours = neighbours;
+        this.check = check;
+    }
+
+    /** Deletes the rows of a parcel if that is allowed and due. */
+    void run(Visit visit, long partition, Parcel parcel) {
+        if (environment.config().keepsRows().isPresent()
+                || parcel.stage() == Stage.ALONE
+                || parcel.copies() < environment.buckets().size()) {
+            return;
+        }
+        Instant due = parcel.since().plus(environment.times().deleteAfter());
+        if (parcel.stage() == Stage.INSTALLED && due.isAfter(environment.now())) {
+            visit.waitsUntil(due);
+            return;
+        }
+        environment.watch().requireReadable();
+        AccountId account = visit.account();
+        visit.beforeDeleting(() -> {
+            neighbours.requireReadersEverywhere();
+            neighbours.awaitIndex(account);
+        });
+        Map<EmailId, Content> contents =
+                Content.all(environment.store().messages(), account, parcel.emails());
+        if (check.isPresent(visit, partition, parcel) && isAllowed()) {
+            delete(visit, partition, parcel, contents);
+        }
+    }
+
+    /**
+     * Asked after the parcel was seen in its label: so a return that has begun since will find it.
+     */
+    private boolean isAllowed() {
+        Installation now =
+                environment
+                        .records()
+                        .changeInstallation(it ->
+                                it.direction() == Installation.Direction.TO_BUCKETS
+                                        ? it.withDeletedRows()
+                                        : it);
+        if (now.direction() != Installation.Direction.TO_BUCKETS) {
+            return false;
+        }
+        NeedsBucket mark = environment.store().parcels().needsBucket();
+        if (!mark.isSet()) {
+            mark.set(true);
+        }
+        return true;
+    }
+
+    private void delete(
+            Visit visit, long partition, Parcel parcel, Map<EmailId, Content> contents) {
+        AccountId account = visit.account();
+        Instant now = environment.now();
+        Instant until = now.plus(environment.times().lease());
+        Optional<Label> label = takeLease(account, partition, parcel, contents, now);
+        if (label.isEmpty()) {
+            visit.waitsUntil(environment.records().label(account, partition).deletingUntil());
+            return;
+        }
+        List<Content> named =
+                label.get().parcel(parcel.id()).stream()
+                        .flatMap(it -> it.emails().stream())
+                        .flatMap(it -> Stream.ofNullable(contents.get(it)))
+                        .toList();
+        for (List<Content> some :
+                named.stream().gather(Gatherers.windowFixed(MailboxLimits.BEGINNINGS)).toList()) {
+            if (environment.now().isAfter(now.plus(environment.times().lease().dividedBy(2)))) {
+                visit.waitsUntil(until);
+                return;
+            }
+            environment
+                    .store()
+                    .blobs()
+                    .deleteOctets(
+                            account,
+                            some.stream().collect(Collectors.toMap(Content::email, Content::blob)));
+        }
+        var _ =
+                environment
+                        .records()
+                        .changeLabel(
+                                account,
+                                partition,
+                                it ->
+                                        it.deletingUntil().equals(until)
+                                                ? it.changing(
+                                                                parcel.id(),
+                                                                Stage.DELETING,
+                                                                same ->
+                                                                        same.at(
+                                                                                Stage.ALONE,
+                                                                                environment.now()))
+                                                        .withDeletingUntil(Instant.EPOCH)
+                                                : it);
+        visit.tally().add(Tally.Kind.FREED, named.size());
+    }
+
+    /** Returns the label; empty if another node has the lease, or the parcel has changed. */
+    private Optional<Label> takeLease(
+            AccountId account,
+            long partition,
+            Parcel parcel,
+            Map<EmailId, Content> contents,
+            Instant now) {
+        var isTaken = new AtomicBoolean();
+        Label label =
+                environment
+                        .records()
+                        .changeLabel(
+                                account,
+                                partition,
+                                it -> {
+                                    isTaken.set(
+                                            !it.deletingUntil().isAfter(now)
+                                                    && it.parcel(parcel.id())
+                                                            .filter(same ->
+                                                                    same.stage() == parcel.stage()
+                                                                            && same.copies() > 0)
+                                                            .isPresent());
+                                    return isTaken.get()
+                                            ? it.changing(
+                                                            parcel.id(),
+                                                            Stage.INSTALLED,
+                                                            same ->
+                                                                    matching(same, contents)
+                                                                            .at(
+                                                                                    Stage.DELETING,
+                                                                                    now))
+                                                    .withDeletingUntil(
+                                                            now.plus(environment.times().lease()))
+                                            : it;
+                                });
+        return isTaken.get() ? Optional.of(label) : Optional.empty();
+    }
+
+    /**
+     * Nodes without a bucket delete contents and leave their keys; a restored account may then give
+     * the ids to others.
+     */
+    private static Parcel matching(Parcel parcel, Map<EmailId, Content> contents) {
+        Set<EmailId> matching =
+                parcel.messages().stream()
+                        .filter(it ->
+                                Stream.ofNullable(contents.get(it.email()))
+                                        .anyMatch(content -> content.digest() == it.digest()))
+                        .map(PackedMessage::email)
+                        .collect(Collectors.toSet());
+        return parcel.without(it -> !matching.contains(it));
+    }
+}

@@ -1,0 +1,67 @@
+package io.culver.node.objects.read;
+
+import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.mailbox.search.LargeFiles;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
+import io.culver.node.objects.access.ObjectEnvironment;
+import java.util.concurrent.Executor;
+
+/** Creates the objects that read from the buckets. */
+public final class ObjectReaders {
+    /** Room for two requests of the largest size, and for as much again. */
+    private static final long LEAST_OCTETS = 4L * ObjectLimits.REQUEST_OCTETS;
+
+    private final BucketReads reads;
+    private final KnownLabels labels;
+    private final Ranges ranges;
+    private final ParcelBlobs blobs;
+    private final BucketFiles files;
+
+    /** Reads nothing yet. */
+    public ObjectReaders(ObjectEnvironment environment) {
+        Executor threads = environment.threads();
+        long octets =
+                Math.max(LEAST_OCTETS, Runtime.getRuntime().maxMemory() / ObjectLimits.HEAP_SHARE);
+        reads = new BucketReads(environment.buckets(), environment.watch(), octets);
+        labels = new KnownLabels(environment, octets / 2);
+        ranges = new Ranges(reads, threads, environment.clock(), octets);
+        var ahead =
+                new ReadAhead(
+                        labels,
+                        ranges,
+                        reads,
+                        threads,
+                        environment.clock(),
+                        Math.min(ObjectLimits.AHEAD_OCTETS, octets / 4));
+        blobs =
+                new ParcelBlobs(
+                        environment.store().blobs(),
+                        labels,
+                        new ParcelReader(environment, labels, reads, ranges, ahead)::read,
+                        ahead);
+        files = new BucketFiles(environment, labels, reads, ranges);
+    }
+
+    public BlobStore blobs() {
+        return blobs;
+    }
+
+    public LargeFiles files() {
+        return files;
+    }
+
+    /** Forgets the key of a removed account, whose email ids may be given again. */
+    public void forget(AccountId account) {
+        labels.forgetKey(account);
+    }
+
+    /**
+     * To be called after each check of the buckets. Also frees memory that has not been used for a
+     * while.
+     */
+    public void afterCheck() {
+        reads.afterCheck();
+        ranges.trim();
+    }
+}

@@ -1,0 +1,106 @@
+package io.culver.node.past;
+
+import io.culver.mime.SentDate;
+import io.culver.model.EmailId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.PrivateText;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import io.culver.node.past.history.PastLimits;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails with {@code PERMISSION_DENIED} unless the caller may see senders and subjects. */
+@Description(
+        name = "message find",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        takesLong = true,
+        text = {
+            "Finds messages by a part of their sender or subject, also deleted ones, newest first.",
+            "Administrators need the user's consent."
+        })
+public record FindMessages(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "TEXT", text = "A part of the sender or of the subject.") String text)
+        implements Operation<PastTopic, FindMessages.Found> {
+    /**
+     * The newest matches.
+     *
+     * @param complete false if older messages were not searched
+     */
+    public record Found(List<Match> messages, boolean complete) {}
+
+    /** A message, with the time of its Date field. */
+    public record Match(
+            EmailId emailId,
+            Optional<Instant> sent,
+            Optional<PrivateText> from,
+            Optional<PrivateText> subject) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("find-messages").withAccount(account);
+    }
+
+    @Override
+    public Found run(Call<PastTopic> on) {
+        return Replays.of(
+                account,
+                on,
+                id -> {
+                    if (!on.topic().access().readsMail(this, on.caller())) {
+                        throw new MailException(
+                                MailError.PERMISSION_DENIED,
+                                "searching senders and subjects needs the user's consent");
+                    }
+                    List<Match> matches = new ArrayList<>();
+                    boolean isComplete =
+                            on.topic()
+                                    .past()
+                                    .search(
+                                            id,
+                                            (email, envelope) -> {
+                                                Heading it = Heading.of(envelope);
+                                                if (it.contains(text)) {
+                                                    matches.add(
+                                                            new Match(
+                                                                    email,
+                                                                    envelope.date()
+                                                                            .flatMap(
+                                                                                    SentDate
+                                                                                            ::moment),
+                                                                    it.from(),
+                                                                    it.subject()));
+                                                }
+                                                return matches.size() < PastLimits.FOUND_MESSAGES;
+                                            });
+                    return new Found(matches, isComplete);
+                });
+    }
+
+    @Override
+    public void print(Found found, Output out) {
+        for (Match it : found.messages()) {
+            out.line(
+                    "%s %s%s",
+                    TextForms.format(it.emailId()),
+                    it.sent().map(Instant::toString).orElse("-"),
+                    Heading.text(it.from(), it.subject()));
+        }
+        if (!found.complete()) {
+            out.note("older messages were not searched");
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.culver.node.past;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Right;
+import io.culver.node.past.history.Loss;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails with {@code CANNOT} if the past is not kept that long. */
+@Description(
+        name = "account missing",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        takesLong = true,
+        text = {
+            "Lists mail that has vanished and is not back, the largest loss first: its id, when, how"
+                    + " many messages, from where, and by which program.",
+            "message list --loss shows its messages, account bring-back --loss brings them back."
+        })
+public record ListMissing(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(
+                        option = "--mailbox",
+                        label = "MAILBOX",
+                        text = "Only this mailbox, by the name that it had at that time.")
+                Optional<MailboxName> mailbox,
+        @Argument(option = "--since", label = "TIME", text = "Only changes from this time on.")
+                Optional<Instant> since,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<PastTopic, ListMissing.Missing>, Paged {
+    /** A page of losses. */
+    public record Missing(List<Entry> losses, Optional<String> next) {}
+
+    /**
+     * Messages that one program removed from one mailbox at about one time.
+     *
+     * @param time of the first deletion
+     * @param messages that are not back
+     * @param inTrash those of them that Trash still has
+     */
+    public record Entry(
+            String id,
+            Instant time,
+            Instant lastTime,
+            Loss.Kind kind,
+            MailboxName mailbox,
+            long messages,
+            long inTrash,
+            ChangeAuthor by) {}
+
+    /** Fails with {@code INVALID} unless a loss can have this id. */
+    static void requireId(String field, String id) {
+        if (!id.matches("[0-9]+-[0-9]+[a-z]")) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "arguments." + field + ": give an id of account missing, such as 17-3e");
+        }
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-missing").withAccount(account);
+    }
+
+    @Override
+    public Missing run(Call<PastTopic> on) {
+        return Replays.of(
+                account,
+                on,
+                id -> {
+                    var authors = ChangeAuthor.shownTo(on, id);
+                    List<Entry> page =
+                            Cursors.page(
+                                            this,
+                                            on.topic().missing().list(id, mailbox, since).stream())
+                                    .stream()
+                                    .map(it ->
+                                            new Entry(
+                                                    it.id(),
+                                                    it.first(),
+                                                    it.last(),
+                                                    it.kind(),
+                                                    it.mailbox().name(),
+                                                    it.messages(),
+                                                    it.inTrash(),
+                                                    authors.apply(it.author())))
+                                    .toList();
+                    return new Missing(page, Cursors.after(this, page));
+                });
+    }
+
+    @Override
+    public void print(Missing missing, Output out) {
+        for (Entry it : missing.losses()) {
+            String how =
+                    switch (it.kind()) {
+                        case EXPUNGED -> "expunged from";
+                        case TRASHED -> "moved to Trash from";
+                        case MAILBOX_DELETED -> "deleted with the mailbox";
+                    };
+            String inTrash = it.inTrash() > 0 ? ", " + it.inTrash() + " still in Trash" : "";
+            out.line(
+                    "%s %s %d messages %s \"%s\"%s%s",
+                    it.id(), it.time(), it.messages(), how, it.mailbox(), inTrash, it.by().text());
+        }
+        if (missing.losses().isEmpty()) {
+            out.note("nothing is missing");
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package io.culver.node.past;
+
+import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Topic;
+import io.culver.node.past.history.AccountHistory;
+import io.culver.node.past.history.AccountPast;
+import io.culver.node.past.history.MissingMail;
+import io.culver.node.past.history.PastLimits;
+import io.culver.node.past.history.RestoreMail;
+import io.culver.node.past.history.SupportConsent;
+import io.culver.node.past.undo.UndoChanges;
+import java.util.List;
+import java.util.Map;
+
+/** The history of an account, and bringing mail back. */
+public record PastTopic(
+        AccountOwners owners,
+        AccountHistory history,
+        AccountPast past,
+        RestoreMail restore,
+        MissingMail missing,
+        UndoChanges undo,
+        Replays replays,
+        SupportConsent consent,
+        Access access)
+        implements Topic {
+    public static final Commands<PastTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            BringBack.class,
+                            ComparePast.class,
+                            FindMessages.class,
+                            GiveConsent.class,
+                            ListActivity.class,
+                            ListMessages.class,
+                            ListMissing.class,
+                            RestoreMailboxes.class,
+                            ShowConsent.class,
+                            ShowHistory.class,
+                            ShowStory.class,
+                            UndeleteMessages.class,
+                            Undo.class,
+                            WithdrawConsent.class),
+                    Map.of(
+                            "account consent",
+                                    "Lets support see the senders and subjects of an account for a day.",
+                            "message",
+                                    "Finds messages, shows what happened to them, and restores deleted ones."));
+
+    public static PastTopic of(MailboxService core, AccessTopic access, SupportConsent consent) {
+        AccountOwners owners = core.mail().owners();
+        MessageStore messages = core.mail().store().messages();
+        Groups groups = core.accounts().accounts().groups();
+        var restore =
+                new RestoreMail(owners, messages, core.mail().notices(), core.node().random());
+        return new PastTopic(
+                owners,
+                new AccountHistory(owners, groups),
+                new AccountPast(owners, messages, groups),
+                restore,
+                new MissingMail(owners, groups, restore),
+                new UndoChanges(owners, restore, PastLimits.UNDONE_MESSAGES),
+                new Replays(
+                        PastLimits.REPLAYS, PastLimits.REPLAYS_OF_ACCOUNT, PastLimits.REPLAY_WAIT),
+                consent,
+                access.access());
+    }
+}

@@ -1,0 +1,166 @@
+package io.culver.node.past;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.QuotaResource;
+import io.culver.node.api.Call;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.TextForms;
+import io.culver.node.past.history.Recovered;
+import io.culver.node.past.history.RecoveryRun;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * What a restore or an undo has done, or would do.
+ *
+ * @param messages that come back, to all mailboxes together
+ * @param total while it runs, the number of messages that it expects; at the end, as {@code done}
+ * @param kept messages and mailboxes that stay where others have put them since
+ * @param shortages in a preview, what the quota has no room for
+ * @param examples in a preview, some of the messages that come back
+ */
+public record Recovery(
+        boolean preview,
+        long messages,
+        long done,
+        long total,
+        List<Mailbox> mailboxes,
+        long kept,
+        List<Shortage> shortages,
+        List<ListedMessage> examples) {
+    /**
+     * The changes of one mailbox.
+     *
+     * @param messages that it gets
+     * @param moved those of them that come from another mailbox, or with this one if it is renamed
+     * @param flagged messages that stay, and get their former flags
+     * @param removed copies that are expunged
+     */
+    public record Mailbox(
+            MailboxName name,
+            long messages,
+            long moved,
+            long flagged,
+            long removed,
+            boolean created,
+            Optional<MailboxName> renamedFrom) {
+        private static Mailbox of(Recovered.Mailbox it) {
+            return new Mailbox(
+                    it.name(),
+                    it.restored() + it.moved(),
+                    it.moved(),
+                    it.flagged(),
+                    it.removed(),
+                    it.isCreated(),
+                    it.renamedFrom());
+        }
+
+        private String text() {
+            List<String> parts = new ArrayList<>();
+            renamedFrom.ifPresent(it -> parts.add("renamed from \"" + it + '"'));
+            if (created) {
+                parts.add("created");
+            }
+            add(parts, messages - moved, "restored");
+            add(parts, moved, "moved back");
+            add(parts, flagged, "with their former flags");
+            add(parts, removed, "removed as copies");
+            return name + ": " + String.join(", ", parts);
+        }
+
+        private static void add(List<String> parts, long count, String what) {
+            if (count > 0) {
+                parts.add(count + " messages " + what);
+            }
+        }
+    }
+
+    /** A resource of which more is needed than is free. Storage is in octets. */
+    public record Shortage(QuotaResource resource, long needed, long free) {}
+
+    /** The work of an operation. */
+    @FunctionalInterface
+    interface Work {
+        Recovered on(AccountId account, RecoveryRun run);
+    }
+
+    /** An operation that brings mail back. Only its previews are quick. */
+    interface Recovers extends Operation<PastTopic, Recovery> {
+        LoginName account();
+
+        boolean preview();
+
+        @Override
+        default boolean isTask() {
+            return !preview();
+        }
+
+        @Override
+        default Recovery run(Call<PastTopic> on) {
+            return run(on, _ -> {});
+        }
+    }
+
+    /** Does the work, if the account accepts changes; a preview fails otherwise, too. */
+    static Recovery of(
+            Recovers operation, Call<PastTopic> on, Consumer<Recovery> progress, Work work) {
+        boolean preview = operation.preview();
+        var run =
+                new RecoveryRun(
+                        preview,
+                        (done, total) ->
+                                progress.accept(
+                                        new Recovery(
+                                                false, done, done, total, List.of(), 0, List.of(),
+                                                List.of())));
+        return Replays.of(
+                operation.account(),
+                on,
+                account -> {
+                    on.topic().owners().requireOpen(account);
+                    Recovered it = work.on(account, run);
+                    return new Recovery(
+                            preview,
+                            it.messages(),
+                            preview ? 0 : it.messages(),
+                            it.messages(),
+                            it.mailboxes().stream().map(Mailbox::of).toList(),
+                            it.kept(),
+                            it.shortages().stream()
+                                    .map(each ->
+                                            new Shortage(
+                                                    each.resource(), each.needed(), each.free()))
+                                    .toList(),
+                            ListedMessage.of(it.examples(), account, operation, on));
+                });
+    }
+
+    /** Prints a line for each mailbox, and what else matters. */
+    void print(Output out) {
+        mailboxes.forEach(it -> out.line("%s", it.text()));
+        if (mailboxes.isEmpty()) {
+            out.line("nothing to bring back");
+        }
+        if (kept > 0) {
+            out.line("%d messages or mailboxes stay as others have left them", kept);
+        }
+        printPreview(out);
+    }
+
+    /** Says that nothing was changed, and fails if the quota has no room. */
+    void printPreview(Output out) {
+        if (preview) {
+            out.line("this is a preview: nothing was changed");
+        }
+        for (Shortage it : shortages) {
+            out.failure(
+                    "the quota of %s has room for %d more, and %d are needed"
+                            .formatted(TextForms.format(it.resource()), it.free(), it.needed()));
+        }
+    }
+}

@@ -1,0 +1,37 @@
+package io.culver.node.past;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Optional;
+
+/** Fails with {@code PERMISSION_DENIED} for administrators. */
+@Description(
+        name = "account consent withdraw",
+        right = Right.MAIL,
+        users = true,
+        text = "Ends the consent at once. Only the user or the operator can do this.")
+public record WithdrawConsent(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account)
+        implements Operation<PastTopic, Consent> {
+    @Override
+    public Audit audit() {
+        return Audit.of("withdraw-consent").withAccount(account);
+    }
+
+    @Override
+    public Consent run(Call<PastTopic> on) {
+        on.topic().consent().withdraw(Consent.ownAccount(account, on));
+        return new Consent(Optional.empty());
+    }
+
+    @Override
+    public void print(Consent consent, Output out) {
+        consent.print(out);
+    }
+}

@@ -1,0 +1,96 @@
+package io.culver.node.past.history;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Messages;
+import io.culver.mailbox.domain.Segment;
+import io.culver.mailbox.domain.SelectedRows;
+import io.culver.model.EmailId;
+import java.util.ArrayList;
+import java.util.List;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+
+/** A mutable set of email ids. They are dense, so each takes two octets at most. */
+public final class EmailSet {
+    private final Roaring64NavigableMap ids = new Roaring64NavigableMap();
+
+    /** The contents of these messages. */
+    public static EmailSet of(Messages messages) {
+        EmailSet set = new EmailSet();
+        for (Segment segment : messages.segments()) {
+            for (int row = 0; row < segment.count(); row++) {
+                set.add(segment.email(row));
+            }
+        }
+        return set;
+    }
+
+    /** The contents of these messages. */
+    static EmailSet of(List<SelectedRows> selected) {
+        EmailSet set = new EmailSet();
+        selected.forEach(it -> it.rows().stream().forEach(row -> set.add(it.segment().email(row))));
+        return set;
+    }
+
+    /** The contents of all messages of an account. */
+    public static EmailSet of(AccountState state) {
+        EmailSet set = new EmailSet();
+        state.mailboxes().forEach(it -> set.addAll(of(it.messages())));
+        return set;
+    }
+
+    /** Returns whether the id is new. */
+    public boolean add(EmailId email) {
+        boolean isNew = !contains(email);
+        ids.addLong(email.value());
+        return isNew;
+    }
+
+    /** Returns whether the set had the id. */
+    boolean remove(EmailId email) {
+        boolean hadIt = contains(email);
+        ids.removeLong(email.value());
+        return hadIt;
+    }
+
+    void addAll(EmailSet other) {
+        ids.or(other.ids);
+    }
+
+    void removeAll(EmailSet other) {
+        ids.andNot(other.ids);
+    }
+
+    /** A new set. */
+    EmailSet minus(EmailSet other) {
+        EmailSet rest = new EmailSet();
+        rest.addAll(this);
+        rest.removeAll(other);
+        return rest;
+    }
+
+    /** A new set. */
+    EmailSet intersect(EmailSet other) {
+        return minus(minus(other));
+    }
+
+    public boolean contains(EmailId email) {
+        return ids.contains(email.value());
+    }
+
+    long size() {
+        return ids.getLongCardinality();
+    }
+
+    boolean isEmpty() {
+        return size() == 0;
+    }
+
+    /** The {@code count} highest ids, which are those of the newest contents, descending. */
+    List<EmailId> highest(int count) {
+        List<EmailId> highest = new ArrayList<>();
+        for (var it = ids.getReverseLongIterator(); it.hasNext() && highest.size() < count; ) {
+            highest.add(new EmailId(it.next()));
+        }
+        return highest;
+    }
+}

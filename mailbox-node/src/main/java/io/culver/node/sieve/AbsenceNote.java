@@ -1,0 +1,92 @@
+package io.culver.node.sieve;
+
+import io.culver.sieve.syntax.Call;
+import io.culver.sieve.syntax.Parser;
+import io.culver.sieve.syntax.SieveException;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * An automatic reply, and its script. RFC 5230
+ *
+ * @param subject empty for that of the message, behind {@code Auto:}
+ * @param from in whole seconds, like {@code until}
+ * @param addresses of the user, besides the one to which a message is delivered
+ */
+record AbsenceNote(
+        boolean isOn,
+        String subject,
+        String text,
+        Optional<Instant> from,
+        Optional<Instant> until,
+        List<String> addresses) {
+    static final AbsenceNote NONE =
+            new AbsenceNote(false, "", "", Optional.empty(), Optional.empty(), List.of());
+
+    /** Stored scripts are recognized by this text, so it must stay as it is. */
+    String script() {
+        List<String> tests = new ArrayList<>(List.of(String.valueOf(isOn)));
+        from.ifPresent(time -> tests.add(now("ge", time)));
+        until.ifPresent(time -> tests.add(now("lt", time)));
+        var vacation = new StringBuilder("vacation");
+        if (!subject.isEmpty()) {
+            vacation.append(" :subject ").append(SieveText.quoted(subject));
+        }
+        if (!addresses.isEmpty()) {
+            vacation.append(
+                    addresses.stream()
+                            .map(SieveText::quoted)
+                            .collect(Collectors.joining(", ", " :addresses [", "]")));
+        }
+        return SieveText.withCrlf(
+                """
+                # The absence note of Culver's console, which cannot read it after other changes.
+                require ["date", "relational", "vacation"];
+                if allof (%s) {
+                    %s %s;
+                }
+                """
+                        .formatted(
+                                String.join(",\n        ", tests),
+                                vacation,
+                                SieveText.quoted(text)));
+    }
+
+    /** Times in UTC sort as their texts do. RFC 5260 §5 */
+    private static String now(String relation, Instant time) {
+        return "currentdate :zone \"+0000\" :value \"%s\" \"iso8601\" \"%s\""
+                .formatted(relation, time);
+    }
+
+    /** Empty unless {@link #script} has written exactly this script. */
+    static Optional<AbsenceNote> read(String script) {
+        try {
+            List<Call> calls = SieveText.all(Parser.parse(script)).toList();
+            return calls.stream()
+                    .filter(it -> it.name().equals("vacation"))
+                    .findFirst()
+                    .map(vacation ->
+                            new AbsenceNote(
+                                    calls.stream().anyMatch(it -> it.name().equals("true")),
+                                    String.join("", SieveText.behind("subject", vacation)),
+                                    SieveText.withLf(SieveText.last(vacation)),
+                                    time("ge", calls),
+                                    time("lt", calls),
+                                    SieveText.behind("addresses", vacation)))
+                    .filter(it -> it.script().equals(SieveText.withCrlf(script)));
+        } catch (SieveException | DateTimeParseException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Instant> time(String relation, List<Call> calls) {
+        return calls.stream()
+                .filter(it -> SieveText.behind("value", it).contains(relation))
+                .findFirst()
+                .map(it -> Instant.parse(SieveText.last(it)));
+    }
+}

@@ -1,0 +1,12 @@
+package io.culver.node.spam;
+
+import io.culver.mailbox.store.LogPosition;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+
+/**
+ * A verdict on one message.
+ *
+ * @param after the position once it is sent; its part is the message's UID in the source mailbox
+ */
+record Lesson(Verdict verdict, EmailId email, DataSize size, LogPosition after) {}

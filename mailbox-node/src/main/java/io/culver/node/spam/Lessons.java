@@ -1,0 +1,65 @@
+package io.culver.node.spam;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.SelectedRows;
+import io.culver.mailbox.owner.PastVisitor;
+import io.culver.mailbox.store.LogPosition;
+import io.culver.model.ModSeq;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Collects the next lessons of an account from its log, as many as one turn sends. */
+final class Lessons implements PastVisitor {
+    private final LogPosition from;
+    private final List<Lesson> found = new ArrayList<>();
+    private boolean hasSeenNext;
+
+    Lessons(LogPosition from) {
+        this.from = from;
+    }
+
+    @Override
+    public boolean visit(AccountState before, ModSeq seq, Entry entry) {
+        boolean isNext = seq.equals(from.known().next());
+        hasSeenNext |= isNext;
+        Optional<Verdict> verdict = Verdict.of(before, entry.change(), entry.origin());
+        if (verdict.isPresent()) {
+            Change.MessagesCopied copy = Verdict.copyIn(entry.change()).orElseThrow();
+            UidSet unsent = copy.sourceUids();
+            if (isNext && from.part() > 0) {
+                unsent = unsent.minus(UidSet.of(new Uid(1), new Uid(from.part())));
+            }
+            before.requireMailbox(copy.source()).messages().select(unsent).stream()
+                    .flatMap(SelectedRows::stream)
+                    .limit(SpamLimits.LESSONS_IN_A_TURN - found.size())
+                    .map(it ->
+                            new Lesson(
+                                    verdict.get(),
+                                    it.email(),
+                                    it.size(),
+                                    new LogPosition(before.seq(), it.uid().value())))
+                    .forEach(found::add);
+        }
+        return !isFull();
+    }
+
+    /** In the order of the log. */
+    List<Lesson> all() {
+        return found;
+    }
+
+    /** Whether more lessons may follow. */
+    boolean isFull() {
+        return found.size() == SpamLimits.LESSONS_IN_A_TURN;
+    }
+
+    /** Whether entries between the position and this one were no longer retained. */
+    boolean hasGapUpTo(ModSeq end) {
+        return end.isAfter(from.known()) && !hasSeenNext;
+    }
+}

@@ -1,0 +1,25 @@
+package io.culver.node.task;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.node.access.Access;
+import io.culver.node.access.Callers;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.StoredFiles;
+import java.time.Clock;
+import java.util.concurrent.Executor;
+
+/**
+ * What tasks need of the node in which they run.
+ *
+ * @param background runs work on the calling thread, after the commands that wait
+ */
+record TaskEnvironment(
+        Dispatcher dispatcher,
+        AccountDirectory directory,
+        Callers callers,
+        Access access,
+        StoredFiles files,
+        StoreCopy copy,
+        Executor background,
+        Clock clock) {}

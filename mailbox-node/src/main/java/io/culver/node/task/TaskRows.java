@@ -1,0 +1,97 @@
+package io.culver.node.task;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.node.api.Table;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The queue and the rows of tasks in the registry. */
+final class TaskRows {
+    private static final String QUEUE = "queue";
+
+    private final Registry registry;
+    private final StoredSecrets secrets;
+    private final Table<TaskQueue> queue;
+
+    TaskRows(Registry registry, StoredSecrets secrets) {
+        this.secrets = secrets;
+        this.registry = registry;
+        this.queue = new Table<>(registry, "task", TaskQueue.class);
+    }
+
+    TaskQueue queue() {
+        return queue.find(QUEUE).orElse(TaskQueue.EMPTY);
+    }
+
+    /** Returns what it is afterwards. */
+    TaskQueue changeQueue(UnaryOperator<TaskQueue> change) {
+        return queue.update(QUEUE, it -> Optional.of(change.apply(it.orElse(TaskQueue.EMPTY))))
+                .orElseThrow();
+    }
+
+    static long section(long number) {
+        return number / TaskLimits.SECTION;
+    }
+
+    private Table<TaskRow> table(long section) {
+        return new Table<>(
+                registry, "task-" + section, TaskRow.class, secrets, TaskRow::hasSecrets);
+    }
+
+    /** Sorts the newest first. */
+    private static String name(long number) {
+        return String.format(Locale.ROOT, "%04d", TaskLimits.SECTION - number % TaskLimits.SECTION);
+    }
+
+    Optional<TaskRow> find(long number) {
+        return number < 1 ? Optional.empty() : table(section(number)).find(name(number));
+    }
+
+    /** Returns the row that has this number afterwards. */
+    TaskRow addIfAbsent(TaskRow row) {
+        return table(section(row.number()))
+                .update(name(row.number()), it -> it.or(() -> Optional.of(row)))
+                .orElseThrow();
+    }
+
+    /** Changes a task that has not ended, and returns what it is afterwards. */
+    Optional<TaskRow> change(long number, UnaryOperator<TaskRow> change) {
+        return table(section(number))
+                .update(
+                        name(number),
+                        row -> row.map(it -> it.state().hasEnded() ? it : change.apply(it)));
+    }
+
+    void delete(long number) {
+        table(section(number)).delete(name(number));
+    }
+
+    /**
+     * The tasks of a section with lower numbers than this one, newest first. Reads as they are
+     * needed.
+     */
+    Stream<TaskRow> in(long section, long below) {
+        if (section > section(below)) {
+            return Stream.of();
+        }
+        return Stream.iterate(
+                        page(section, section == section(below) ? name(below) : ""),
+                        page -> !page.isEmpty(),
+                        page ->
+                                page.size() < TaskLimits.PAGE
+                                        ? List.of()
+                                        : page(section, name(page.getLast().number())))
+                .flatMap(List::stream);
+    }
+
+    private List<TaskRow> page(long section, String after) {
+        return table(section).list(after, TaskLimits.PAGE).stream()
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+}

@@ -1,0 +1,92 @@
+package io.culver.node.task;
+
+import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.round.Round;
+import io.culver.node.access.Access;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Dispatcher;
+import io.culver.node.api.Operation;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Topic;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+
+/** Long work with a number. */
+public record TaskTopic(
+        TaskRows rows,
+        Tasks tasks,
+        TaskRunner runner,
+        Dispatcher dispatcher,
+        Access access,
+        StoredFiles files,
+        Clock clock)
+        implements Topic {
+    public static final Commands<TaskTopic> COMMANDS =
+            new Commands<>(
+                    List.of(AwaitTask.class, CancelTask.class, ListTasks.class, ShowTask.class),
+                    Map.of());
+
+    public static TaskTopic of(
+            MailboxService core,
+            AccessTopic access,
+            StoredFiles files,
+            Dispatcher dispatcher,
+            Path data) {
+        NodeEnvironment node = core.node();
+        AccountStore store = core.accounts().store();
+        var environment =
+                new TaskEnvironment(
+                        dispatcher,
+                        store.directory(),
+                        access.callers(),
+                        access.access(),
+                        files,
+                        core.copy(),
+                        node.background(),
+                        node.clock());
+        var rows = new TaskRows(store.registry(), core.secrets());
+        var ends = new TaskEnds(rows, environment);
+        var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
+        var runner = new TaskRunner(rows, ends, heartbeats, environment);
+        var tasks = new Tasks(rows, ends, runner);
+        Accounts accounts = core.accounts().accounts();
+        accounts.onAccessChange((account, change) -> {
+            if (change == AccessChange.DELETED) {
+                tasks.cancelAll(account);
+            }
+        });
+        accounts.deletion().onErase(account -> tasks.erase(account, files));
+        return new TaskTopic(rows, tasks, runner, dispatcher, access.access(), files, node.clock());
+    }
+
+    /**
+     * Queues an operation, and returns the number of its task. The caller's rights must have been
+     * checked.
+     */
+    public long queue(Operation<?, ?> operation, Caller caller) {
+        return tasks.start(operation, dispatcher.call(this, caller));
+    }
+
+    /** Reads one row. */
+    public OpenTasks open() {
+        return OpenTasks.of(rows.queue());
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(runner.round(), TaskSweep.round(rows, clock));
+    }
+
+    @Override
+    public void stop() {
+        runner.close();
+    }
+}

@@ -1,0 +1,112 @@
+package io.culver.node.task;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.access.Access;
+import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.RawJson;
+import io.culver.node.api.RecordJson;
+import java.util.Optional;
+
+/**
+ * The tasks that a caller sees: their own, and for an administrator those whose operation {@link
+ * Access} would let them start.
+ */
+record VisibleTasks(Call<TaskTopic> on) {
+    static final String NUMBER = "The task's number.";
+
+    /** Fails with {@code NO_SUCH_TARGET}, whether the task is missing or hidden. */
+    TaskRow require(long number) {
+        return on.topic()
+                .rows()
+                .find(number)
+                .filter(this::has)
+                .orElseThrow(() ->
+                        new MailException(MailError.NO_SUCH_TARGET, "no such task: " + number));
+    }
+
+    boolean has(TaskRow row) {
+        Caller caller = on.caller();
+        return caller.isOperator()
+                || row.work().caller().equals(caller.key())
+                || (caller.isAdministrator()
+                        && allowed(row)
+                                .filter(it -> caller.hasAllDomains() || isOfNamedAccount(row, it))
+                                .isPresent());
+    }
+
+    /**
+     * Otherwise its arguments do not tell its domains: a file can have accounts of any, and a name
+     * may have been that of another account.
+     */
+    private boolean isOfNamedAccount(TaskRow row, Operation<?, ?> operation) {
+        Optional<String> id = row.work().accountId();
+        return id.isPresent() && id.equals(TaskArguments.accountId(operation, on));
+    }
+
+    /** The task's operation, if the caller may run it. */
+    private Optional<Operation<?, ?>> allowed(TaskRow row) {
+        try {
+            Operation<?, ?> operation = TaskArguments.read(on.topic().dispatcher(), row.work());
+            on.topic().access().check(operation, on.caller());
+            return Optional.of(operation);
+        } catch (MailException e) {
+            if (e.error() == MailError.UNAVAILABLE) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Callers who have lost the right see the state of their task, but no longer its result. */
+    Task whole(TaskRow row) {
+        Optional<Operation<?, ?>> operation = allowed(row);
+        return view(
+                row,
+                operation.map(TaskArguments::shown),
+                operation.flatMap(it -> row.progress().result().map(json -> shown(it, json))));
+    }
+
+    private RawJson shown(Operation<?, ?> operation, RawJson result) {
+        return new RawJson(
+                on.topic()
+                        .access()
+                        .shown(
+                                operation,
+                                RecordJson.readResult(
+                                        OperationType.resultOf(operation), result.text()),
+                                on.caller()));
+    }
+
+    Task brief(TaskRow row) {
+        return view(row, Optional.empty(), Optional.empty());
+    }
+
+    private Task view(TaskRow row, Optional<RawJson> arguments, Optional<RawJson> result) {
+        TaskRow.Work work = row.work();
+        Optional<LoginName> account =
+                TaskArguments.tryToRead(on.topic().dispatcher(), work)
+                        .flatMap(TaskArguments::account);
+        Measurable.Share share = row.progress().share().orElse(new Measurable.Share(0, 0));
+        return new Task(
+                row.number(),
+                work.operation(),
+                account,
+                work.callerName(),
+                row.state(),
+                row.cancelRequested(),
+                work.created(),
+                row.ended(),
+                Math.max(0, row.claim() - 1),
+                share.done(),
+                share.total(),
+                row.failure().flatMap(TaskRow.Failure::error),
+                row.failure().map(TaskRow.Failure::reason),
+                arguments,
+                result);
+    }
+}

@@ -1,0 +1,57 @@
+package io.culver.node.transfer;
+
+import io.culver.node.api.Call;
+import io.culver.node.api.Continuation;
+import io.culver.proto.trust.OriginHeader;
+import io.culver.transfer.grpc.RemoteService;
+import io.culver.transfer.grpc.ServiceConnection;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ClientInterceptors;
+import io.grpc.ForwardingClientCall;
+import io.grpc.MethodDescriptor;
+
+/**
+ * Connects a transfer to its own node. Once its task may run elsewhere, calls are cancelled, so
+ * that messages which it had read before a long pause are not stored a second time.
+ */
+record OwnService(Continuation task) implements ClientInterceptor {
+    static ServiceConnection of(Call<TransferTopic> on) {
+        return new RemoteService(
+                ClientInterceptors.intercept(
+                        on.topic().process().own().get(),
+                        new OwnService(on.task()),
+                        OriginHeader.of(on.origin())));
+    }
+
+    @Override
+    public <Q, R> ClientCall<Q, R> interceptCall(
+            MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        return new ForwardingClientCall.SimpleForwardingClientCall<>(
+                next.newCall(method, options)) {
+            @Override
+            public void sendMessage(Q message) {
+                if (goesOn()) {
+                    super.sendMessage(message);
+                }
+            }
+
+            @Override
+            public void halfClose() {
+                if (goesOn()) {
+                    super.halfClose();
+                }
+            }
+
+            private boolean goesOn() {
+                boolean isLost = task.hasLostClaim();
+                if (isLost) {
+                    cancel("another node continues the task", null);
+                }
+                return !isLost;
+            }
+        };
+    }
+}

@@ -1,0 +1,101 @@
+package io.culver.node.transfer;
+
+import io.culver.accounts.directory.AccountNames;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.AccountStore;
+import io.culver.mailbox.MailParts;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.node.api.Commands;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Surroundings;
+import io.culver.node.api.Topic;
+import io.culver.node.transfer.follow.FollowedAccounts;
+import io.culver.node.transfer.grpc.AccountMovesGrpcService;
+import io.culver.node.transfer.grpc.FollowingGrpcService;
+import io.culver.node.transfer.move.Destination;
+import io.culver.sieve.SieveLanguage;
+import io.grpc.BindableService;
+import java.time.Clock;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+
+/** Imports, exports and moves. */
+public record TransferTopic(
+        StoredFiles files,
+        StoredSources sources,
+        Surroundings process,
+        OutsideAddresses outside,
+        SieveLanguage language,
+        NameForms forms,
+        Clock clock,
+        RandomGenerator random,
+        List<BindableService> operatorServices)
+        implements Topic {
+    public static final Commands<TransferTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            ExportMail.class,
+                            ImportMail.class,
+                            MoveAccounts.class,
+                            OpenAccounts.class,
+                            PackAccount.class,
+                            UnpackAccount.class),
+                    Map.of());
+
+    public static TransferTopic of(
+            MailboxService core,
+            StoredFiles files,
+            Surroundings process,
+            OutsideAddresses outside,
+            SieveLanguage language) {
+        Scratch.clear(process);
+        AccountStore store = core.accounts().store();
+        return new TransferTopic(
+                files,
+                new StoredSources(
+                        store.registry(),
+                        core.secrets(),
+                        store.directory(),
+                        process.data(),
+                        outside),
+                process,
+                outside,
+                language,
+                core.accounts().forms(),
+                core.node().clock(),
+                core.node().random(),
+                services(core));
+    }
+
+    private static List<BindableService> services(MailboxService core) {
+        NodeEnvironment node = core.node();
+        MailParts mail = core.mail();
+        AccountStore store = core.accounts().store();
+        AccountNames names = core.accounts().accounts().names();
+        var followed =
+                new FollowedAccounts(
+                        mail.owners(),
+                        mail.appends(),
+                        mail.store().messages(),
+                        mail.uidls(),
+                        store.sharing(),
+                        core.accounts().domains(),
+                        mail.notices(),
+                        node.clock());
+        var here =
+                new Destination(
+                        mail.owners(),
+                        mail.store(),
+                        store,
+                        mail.lives(),
+                        core.threads(),
+                        node.clock(),
+                        node.random());
+        return List.of(
+                new FollowingGrpcService(names, followed, mail.identifiers()),
+                new AccountMovesGrpcService(names, here, node.streaming()));
+    }
+}

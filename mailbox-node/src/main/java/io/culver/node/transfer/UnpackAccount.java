@@ -1,0 +1,98 @@
+package io.culver.node.transfer;
+
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Continuation;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+import io.culver.transfer.grpc.AccountMoves;
+import io.culver.transfer.grpc.PackedAccount;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/** Adds the account whole or not at all. Fails with {@code ALREADY_EXISTS}. */
+@Description(
+        name = "account unpack",
+        right = Right.SYSTEM,
+        task = true,
+        text = {
+            "Restores an account from a file that pack has written, here or elsewhere.",
+            "Fails if the account exists, or another one has one of its names. Mail programs load its mail anew."
+        })
+public record UnpackAccount(
+        @Argument(text = "The file to read.") StoredFile file,
+        @Argument(option = "--replace", text = AccountMoves.Terms.REPLACE) boolean replace,
+        @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
+                boolean keepRights)
+        implements Operation<TransferTopic, UnpackAccount.Unpacked> {
+    /** The progress and the result, which names the rights that were dropped. */
+    public record Unpacked(LoginName account, long messages, List<String> dropped) {}
+
+    /** The resume point: if the account exists from now on, this task has added it. */
+    public record WasAbsent() {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("unpack-account");
+    }
+
+    @Override
+    public Unpacked run(Call<TransferTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Unpacked run(Call<TransferTopic> on, Consumer<Unpacked> progress) {
+        StoredFiles files = on.topic().files();
+        String name = files.describe(file).name();
+        Continuation task = on.task();
+        try (InputStream beginning = files.open(file)) {
+            PackedAccount.Owner owner = PackedAccount.owner(beginning, name);
+            var latest =
+                    new AtomicReference<>(
+                            task.lastProgress(Unpacked.class)
+                                    .orElse(new Unpacked(owner.login(), 0, List.of())));
+            if (on.directory()
+                    .find(owner.login())
+                    .filter(it -> it.account().equals(owner.id()))
+                    .isEmpty()) {
+                task.keep(new WasAbsent());
+            } else if (task.kept(WasAbsent.class).isPresent()) {
+                return latest.get();
+            }
+            List<String> dropped =
+                    new AccountMoves(OwnService.of(on))
+                            .unpack(
+                                    () -> files.open(file),
+                                    name,
+                                    new AccountMoves.Terms(replace, keepRights),
+                                    it ->
+                                            progress.accept(
+                                                    latest.updateAndGet(_ ->
+                                                            new Unpacked(
+                                                                    owner.login(),
+                                                                    it,
+                                                                    List.of()))));
+            return new Unpacked(owner.login(), latest.get().messages(), dropped);
+        } catch (IOException _) {
+            throw new MailException(MailError.CORRUPTION, name + " is damaged");
+        }
+    }
+
+    @Override
+    public void print(Unpacked result, Output out) {
+        result.dropped().forEach(it -> out.line("dropped: %s", it));
+        out.line("account %s restored", result.account());
+    }
+}

@@ -1,0 +1,79 @@
+package io.culver.node.transfer.follow;
+
+import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.FollowingMark;
+import io.culver.mailbox.maildrop.AccountUidls;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.WholeState;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+
+/** Begins the runs of accounts that follow another server, and opens these accounts. */
+public record FollowedAccounts(
+        AccountOwners owners,
+        AppendMessages uploads,
+        MessageStore messages,
+        AccountUidls uidls,
+        SharingRecords sharing,
+        HostedDomains domains,
+        NewMailNotices notices,
+        Clock clock) {
+    /**
+     * Begins a run. Fails with {@code CANNOT} unless the account follows, or is new.
+     *
+     * @param opens whether the run only compares, and opens the account if it is equal
+     */
+    public FollowRun begin(DirectoryEntry entry, SourceAccount source, boolean opens) {
+        WholeState.Stored stored = owners.wholeState(entry.account()).read();
+        if (opens) {
+            requireFollowing(stored);
+        } else if (!stored.head().isFollowing()
+                && FollowingMark.isIn(stored.state().annotations())) {
+            throw new MailException(
+                    MailError.CANNOT, "The account was opened, and follows no server any more");
+        } else if (!stored.head().isFollowing() && stored.state().messageCount() > 0) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The account has mail of its own: UIDs can be kept only in a new one");
+        }
+        if (!opens) { // so that a quota without room is refused before any mail is fetched
+            var _ = domains.changeQuota(entry, source.quota(), () -> stored);
+        }
+        return new FollowRun(this, entry, stored, source, opens);
+    }
+
+    private static void requireFollowing(WholeState.Stored stored) {
+        if (!stored.head().isFollowing()) {
+            throw new MailException(MailError.CANNOT, "The account is open");
+        }
+    }
+
+    /** Opens an account as it is, and returns its state. Fails with {@code CANNOT}. */
+    public AccountState open(DirectoryEntry entry) {
+        WholeState.Stored stored = owners.wholeState(entry.account()).read();
+        requireFollowing(stored);
+        return open(entry, stored);
+    }
+
+    AccountState open(DirectoryEntry entry, WholeState.Stored stored) {
+        AccountId account = entry.account();
+        // First, as a failure after the opening could not be made up for.
+        AclIdentifiers.shares(stored.state()).recordIn(sharing, account, entry.login());
+        WholeState.Stored last =
+                owners.wholeState(account)
+                        .replace(stored, AccountCopy.opened(stored.state()), Head.Status.OPEN);
+        notices.imported(account, last.state().seq());
+        owners.wholeState(account).deleteOtherContents(last);
+        return last.state();
+    }
+}

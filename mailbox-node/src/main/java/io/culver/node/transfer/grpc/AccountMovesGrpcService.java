@@ -1,0 +1,124 @@
+package io.culver.node.transfer.grpc;
+
+import io.culver.accounts.directory.AccountNames;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.grpc.Streaming;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.node.transfer.move.AccountReader;
+import io.culver.node.transfer.move.AccountWriter;
+import io.culver.node.transfer.move.ArrivalCheck;
+import io.culver.node.transfer.move.Destination;
+import io.culver.proto.IdCodec;
+import io.culver.proto.NameCodec;
+import io.culver.proto.mailbox.v1.AccountMovesGrpc;
+import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.proto.mailbox.v1.CheckAccountResponse;
+import io.culver.proto.mailbox.v1.HoldAccountRequest;
+import io.culver.proto.mailbox.v1.HoldAccountResponse;
+import io.culver.proto.mailbox.v1.ReadAccountRequest;
+import io.culver.proto.mailbox.v1.ReleaseAccountRequest;
+import io.culver.proto.mailbox.v1.ReleaseAccountResponse;
+import io.culver.proto.mailbox.v1.WriteAccountResponse;
+import io.culver.proto.server.Unary;
+import io.grpc.stub.StreamObserver;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+
+/** The gRPC service {@code culver.mailbox.v1.AccountMoves}. */
+public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMovesImplBase {
+    private final AccountNames names;
+    private final AccountOwners owners;
+    private final Destination here;
+    private final AccountReader reader;
+    private final Streaming streaming;
+
+    /** The accounts that are being written. */
+    private final Set<AccountId> arriving = ConcurrentHashMap.newKeySet();
+
+    public AccountMovesGrpcService(AccountNames names, Destination here, Streaming streaming) {
+        this.names = names;
+        this.here = here;
+        this.streaming = streaming;
+        owners = here.owners();
+        reader = new AccountReader(owners, here.store(), here.accounts());
+    }
+
+    @Override
+    public void readAccount(ReadAccountRequest request, StreamObserver<AccountParts> responses) {
+        DirectoryEntry entry = names.entry(NameCodec.loginName(request.getLogin()));
+        var since = new ModSeq(request.getSince());
+        Set<ObjectId> known =
+                request.getKnownObjectsList().stream()
+                        .map(IdCodec::uuid)
+                        .map(ObjectId::new)
+                        .collect(Collectors.toSet());
+        streaming.answer(
+                responses,
+                out -> {
+                    var parts = new AccountPartBatches(out);
+                    if (request.getWhole()) {
+                        reader.readToTheEnd(entry, since, known, parts);
+                        parts.flush();
+                    } else {
+                        ModSeq until = reader.readBeforeTheEnd(entry, since, known, parts);
+                        parts.flush();
+                        out.accept(AccountParts.newBuilder().setReadUntil(until.value()).build());
+                    }
+                });
+    }
+
+    @Override
+    public StreamObserver<AccountParts> writeAccount(
+            StreamObserver<WriteAccountResponse> response) {
+        var writer = new AccountWriter(here, arriving);
+        return new AccountWriteStream<>(
+                writer,
+                () -> WriteAccountResponse.newBuilder().addAllDropped(writer.finish()).build(),
+                response);
+    }
+
+    @Override
+    public StreamObserver<AccountParts> checkAccount(
+            StreamObserver<CheckAccountResponse> response) {
+        var check = new ArrivalCheck(here);
+        return new AccountWriteStream<>(check, () -> encode(check.finish()), response);
+    }
+
+    private static CheckAccountResponse encode(ArrivalCheck.Result result) {
+        return CheckAccountResponse.newBuilder()
+                .setDeleted(result.deleted().value())
+                .setContinuesDeleted(result.continuesDeleted())
+                .build();
+    }
+
+    @Override
+    public void holdAccount(
+            HoldAccountRequest request, StreamObserver<HoldAccountResponse> response) {
+        boolean wasOpen = owners.hold(find(request.getLogin()));
+        Unary.answer(response, HoldAccountResponse.newBuilder().setWasHeld(!wasOpen).build());
+    }
+
+    @Override
+    public void releaseAccount(
+            ReleaseAccountRequest request, StreamObserver<ReleaseAccountResponse> response) {
+        AccountId account = find(request.getLogin());
+        if (request.getWasElsewhere()) {
+            here.lives().takeBack(account);
+        } else {
+            owners.release(account);
+        }
+        Unary.answer(
+                response,
+                ReleaseAccountResponse.newBuilder()
+                        .setFollows(owners.isFollowing(account))
+                        .build());
+    }
+
+    private AccountId find(String login) {
+        return names.entry(NameCodec.loginName(login)).account();
+    }
+}

@@ -1,0 +1,239 @@
+package io.culver.node.transfer.move;
+
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredLogins;
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.domain.ObjectId;
+import io.culver.mailbox.limits.CheckpointLimits;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LogEntry;
+import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
+import io.culver.model.BlobId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.Octets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.roaringbitmap.longlong.LongIterator;
+
+/**
+ * Reads accounts whole, also while they are in use. Passes on octets as they are stored: what is
+ * damaged stays so, and what is missing is left out.
+ */
+public final class AccountReader {
+    private final AccountOwners owners;
+    private final Store store;
+    private final AccountStore accounts;
+
+    public AccountReader(AccountOwners owners, Store store, AccountStore accounts) {
+        this.owners = owners;
+        this.store = store;
+        this.accounts = accounts;
+    }
+
+    /**
+     * Reads what can be written before the end of the account is known: the contents of messages
+     * that were added after {@code since}, also those expunged again, and the objects of
+     * checkpoints. If {@code since} is zero, reads the beginning and all contents.
+     *
+     * @param known objects to leave out
+     * @return the last change that was taken into account
+     */
+    public ModSeq readBeforeTheEnd(
+            DirectoryEntry entry, ModSeq since, Set<ObjectId> known, Consumer<AccountPart> out) {
+        ModSeq upTo = readContents(entry, since, out);
+        readObjects(entry.account(), known, out);
+        return upTo;
+    }
+
+    private ModSeq readContents(DirectoryEntry entry, ModSeq since, Consumer<AccountPart> out) {
+        AccountId account = entry.account();
+        NamedContents named = NamedContents.of(owners.owner(account), since);
+        if (since.equals(ModSeq.ZERO)) {
+            out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
+        }
+        LongIterator each = named.emails().getLongIterator();
+        while (each.hasNext()) {
+            List<EmailId> some = new ArrayList<>();
+            while (each.hasNext() && some.size() < MailboxLimits.METAS_PER_READ) {
+                some.add(new EmailId(each.next()));
+            }
+            readContents(account, some, out);
+        }
+        return named.upTo();
+    }
+
+    private void readContents(AccountId account, List<EmailId> emails, Consumer<AccountPart> out) {
+        for (int from = 0; from < emails.size(); ) {
+            MetaPage page = store.messages().get(account, emails.subList(from, emails.size()));
+            Map<EmailId, StoredMeta> some = new LinkedHashMap<>();
+            long octets = 0;
+            for (var found : page.found().entrySet()) {
+                some.put(found.getKey(), found.getValue());
+                octets += found.getValue().blob().size().octets();
+                if (some.size() == MailboxLimits.BEGINNINGS
+                        || octets >= MailboxLimits.BEGINNINGS_OCTETS) {
+                    readChunks(account, some, out);
+                    octets = 0;
+                }
+            }
+            readChunks(account, some, out);
+            from += page.covered();
+        }
+    }
+
+    /** Reads the first chunks of these messages concurrently, as most messages have just one. */
+    private void readChunks(
+            AccountId account, Map<EmailId, StoredMeta> metas, Consumer<AccountPart> out) {
+        Map<EmailId, Blob> blobs = HashMap.newHashMap(metas.size());
+        metas.forEach((email, meta) -> blobs.put(email, meta.blob()));
+        Map<BlobId, Octets> beginnings = store.blobs().beginnings(account, blobs);
+        metas.forEach((email, meta) -> {
+            Blob blob = meta.blob();
+            Octets beginning = beginnings.get(blob.id());
+            if (beginning == null) { // alone, it fails if a bucket has lost it
+                beginning = store.blobs().beginnings(account, Map.of(email, blob)).get(blob.id());
+            }
+            if (beginning == null) {
+                out.accept(new AccountPart.Content(email, meta, 0, List.of()));
+            } else {
+                readPieces(account, email, meta, beginning, out);
+            }
+        });
+        metas.clear();
+    }
+
+    private void readPieces(
+            AccountId account,
+            EmailId email,
+            StoredMeta meta,
+            Octets beginning,
+            Consumer<AccountPart> out) {
+        int count = meta.blob().chunks();
+        int first = 0;
+        List<Octets> piece = new ArrayList<>(List.of(beginning));
+        for (int next = 1; next < count; next++) {
+            if (piece.size() == MailboxLimits.PENDING_WRITES) {
+                out.accept(new AccountPart.Content(email, meta, first, piece));
+                piece.clear();
+                first = next;
+            }
+            piece.add(store.blobs().get(account, email, meta.blob().id(), next));
+        }
+        out.accept(new AccountPart.Content(email, meta, first, piece));
+    }
+
+    /**
+     * Reads the same as {@link #readBeforeTheEnd}, then the log and the end. If another checkpoint
+     * is installed meanwhile, begins again with that one.
+     */
+    public void readToTheEnd(
+            DirectoryEntry entry, ModSeq since, Set<ObjectId> known, Consumer<AccountPart> out) {
+        AccountId account = entry.account();
+        ModSeq last = since;
+        for (int attempt = 1; ; attempt++) {
+            Head head = head(account);
+            last = readBeforeTheEnd(entry, last, known, out);
+            Optional<MailException> failure = tryReadEntries(account, head, out);
+            if (head.checkpoint().equals(head(account).checkpoint())) {
+                if (failure.isPresent()) {
+                    throw failure.get();
+                }
+                store.uidls().forEach(account, it -> out.accept(new AccountPart.UidlPage(it)));
+                out.accept(end(entry, head));
+                return;
+            }
+            if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
+                throw new MailException(
+                        MailError.UNAVAILABLE, "The account changes too fast to be read");
+            }
+        }
+    }
+
+    private Head head(AccountId account) {
+        return store.accountLog()
+                .head(account)
+                .filter(it -> !it.isClosed())
+                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+    }
+
+    private void readObjects(AccountId account, Set<ObjectId> known, Consumer<AccountPart> out) {
+        for (ObjectId id : store.snapshots().list(account)) {
+            if (!known.contains(id)) {
+                readObject(account, id)
+                        .ifPresent(it -> out.accept(new AccountPart.CheckpointObject(id, it)));
+            }
+        }
+    }
+
+    /** Fails if entries were trimmed, as another checkpoint is installed. */
+    private Optional<MailException> tryReadEntries(
+            AccountId account, Head head, Consumer<AccountPart> out) {
+        try {
+            readEntries(account, head, out);
+            return Optional.empty();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Optional.of(failure);
+        }
+    }
+
+    /** Absent if the object was deleted, as no checkpoint needs it any more. */
+    private Optional<Octets> readObject(AccountId account, ObjectId id) {
+        try {
+            return Optional.of(store.snapshots().get(account, id));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void readEntries(AccountId account, Head head, Consumer<AccountPart> out) {
+        for (ModSeq last = head.floor(); head.seq().isAfter(last); ) {
+            List<Octets> entries = new ArrayList<>();
+            for (LogEntry it :
+                    store.accountLog().entries(account, last, CheckpointLimits.LOG_PAGE_ENTRIES)) {
+                if (!it.seq().isAfter(head.seq())) {
+                    entries.add(it.entry());
+                }
+            }
+            if (entries.isEmpty()) {
+                throw new MailException(MailError.CORRUPTION, "The log ends before its head");
+            }
+            out.accept(new AccountPart.Entries(last.next(), entries));
+            last = new ModSeq(last.value() + entries.size());
+        }
+    }
+
+    private AccountPart.End end(DirectoryEntry entry, Head head) {
+        Optional<StoredLogins> logins = accounts.logins().find(entry.account());
+        return new AccountPart.End(
+                entry,
+                head.seq(),
+                head.hash(),
+                head.checkpoint(),
+                accounts.credentials().list(entry.account()),
+                logins.map(StoredLogins::logins),
+                logins.flatMap(StoredLogins::last),
+                store.retentions().find(entry.account()),
+                store.expiries().find(entry.account()).setting());
+    }
+}

@@ -1,0 +1,338 @@
+package io.culver.node.transfer.move;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.StoredLogins;
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Answer;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.limits.LifeLimits;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.ExpirySetting;
+import io.culver.mailbox.store.Store;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MessageMeta;
+import io.culver.model.Octets;
+import io.culver.model.OpId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes one account that comes from another store. Its login names are added last, so nobody can
+ * open it before it is complete.
+ *
+ * <p>Until the log arrives, the account has one that only reserves email ids, by which contents can
+ * be found and deleted.
+ */
+public final class AccountWriter implements Arrival {
+    private static final Logger logger = LoggerFactory.getLogger(AccountWriter.class);
+
+    private final Destination here;
+    private final AccountOwners owners;
+    private final Store store;
+    private final AccountStore accounts;
+    private final Set<AccountId> arriving;
+    private final RandomGenerator random;
+    private final PendingWrites writes;
+
+    /** Null before the beginning has arrived, and after the end. */
+    private @Nullable AccountId account;
+
+    /** Email ids below this one are reserved. */
+    private long reserved;
+
+    /**
+     * The email ids of later lives, which are too far ahead to be reserved. If the process dies,
+     * their contents stay until the next attempt.
+     */
+    private final Roaring64NavigableMap unreserved = new Roaring64NavigableMap();
+
+    /** Null before the first entry has arrived. */
+    private @Nullable ArrivingLog log;
+
+    private AccountPart.Terms terms = AccountPart.Terms.NONE;
+
+    /** The numbers that the account had reached here before it was deleted. */
+    private Optional<AccountState.Counters> given = Optional.empty();
+
+    private final ForeignRights rights = new ForeignRights();
+    private boolean isComplete;
+
+    /**
+     * Waits for the beginning.
+     *
+     * @param arriving all accounts that are being written, to refuse a second attempt meanwhile
+     */
+    public AccountWriter(Destination here, Set<AccountId> arriving) {
+        this.here = here;
+        this.arriving = arriving;
+        owners = here.owners();
+        store = here.store();
+        accounts = here.accounts();
+        random = here.random();
+        writes = new PendingWrites(here.threads());
+    }
+
+    @Override
+    public void write(AccountPart part) {
+        switch (part) {
+            case AccountPart.Beginning it -> begin(it);
+            case AccountPart.Content it -> write(it);
+            case AccountPart.CheckpointObject it -> {
+                AccountId id = account();
+                writes.begin(() -> store.snapshots().put(id, it.id(), it.octets()));
+            }
+            case AccountPart.Entries it -> write(it);
+            case AccountPart.UidlPage it -> store.uidls().put(account(), it.page());
+            case AccountPart.End it -> end(it);
+        }
+    }
+
+    private AccountId account() {
+        AccountId begun = account;
+        if (begun == null) {
+            throw new MailException(MailError.INVALID, "The beginning of the account is missing");
+        }
+        return begun;
+    }
+
+    private void begin(AccountPart.Beginning beginning) {
+        AccountId id = beginning.account();
+        if (account != null || isComplete) {
+            throw new MailException(MailError.INVALID, "One account at a time");
+        }
+        if (!arriving.add(id)) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "An earlier attempt has not ended yet: try again");
+        }
+        terms = beginning.terms();
+        try {
+            if (here.check(beginning)
+                    .filter(it -> !it.seq().equals(terms.replaces()))
+                    .isPresent()) {
+                throw new MailException(
+                        MailError.ALREADY_EXISTS,
+                        "The account was deleted here, and 'culver account undelete' can restore it; --replace gives it up");
+            }
+            given = terms.mayBeOutdated() ? numbersOfDeleted(id) : Optional.empty();
+        } catch (RuntimeException refusal) {
+            arriving.remove(id);
+            throw refusal;
+        }
+        account = id; // only now may a failure delete anything
+        removeAll(id); // of an interrupted move, or of the deleted account
+        store.accountLog().create(id);
+    }
+
+    private Optional<AccountState.Counters> numbersOfDeleted(AccountId id) {
+        try {
+            return Optional.of(owners.wholeState(id).readAny().state().counters());
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_ACCOUNT
+                    && failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** From here on, this object does not change the account any more. */
+    private void leave() {
+        AccountId id = account;
+        if (id != null) {
+            account = null;
+            arriving.remove(id);
+        }
+    }
+
+    private void removeAll(AccountId id) {
+        if (store.accountLog().head(id).isPresent()) {
+            owners.close(id);
+        }
+        owners.remove(id, () -> {});
+        var contents = new DeleteContents(store.messages(), store.blobs());
+        unreserved.stream()
+                .mapToObj(EmailId::new)
+                .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
+                .forEach(some -> contents.deleteAll(id, some));
+        accounts.credentials().deleteAll(id);
+        accounts.logins().delete(id);
+        store.uidls().deleteAll(id);
+        store.retentions().delete(id);
+        store.expiries().delete(id);
+        accounts.directory().forgetDeletion(id);
+    }
+
+    private void write(AccountPart.Content content) {
+        AccountId id = account();
+        reserve(content.email());
+        MessageMeta meta = content.meta().decode();
+        BlobStore blobs = store.blobs();
+        List<Octets> chunks = content.chunks();
+        if (chunks.size() == 1 && Blob.of(meta).chunks() == 1) {
+            writes.begin(() -> {
+                if (store.messages().keepsOctets(meta.size())) {
+                    store.messages().put(id, content.email(), meta, chunks.getFirst());
+                } else {
+                    blobs.put(meta.blob(), 0, chunks.getFirst());
+                    store.messages().put(id, content.email(), meta);
+                }
+            });
+            return;
+        }
+        if (content.first() == 0) {
+            store.messages().put(id, content.email(), meta); // by which its chunks can be deleted
+        }
+        for (int i = 0; i < chunks.size(); i++) {
+            int chunk = i;
+            writes.begin(() -> blobs.put(meta.blob(), content.first() + chunk, chunks.get(chunk)));
+        }
+    }
+
+    private void reserve(EmailId email) {
+        if (email.value() - reserved >= LifeLimits.NUMBERS / 2) {
+            unreserved.addLong(email.value());
+            return;
+        }
+        while (log == null && email.value() >= reserved) {
+            var block = new Request.ReserveEmailIds(MailboxLimits.RESERVED_EMAIL_IDS);
+            if (owners.owner(account()).execute(new OpId(newId()), block)
+                    instanceof Answer.Reserved it) {
+                reserved = it.first().value() + it.count();
+            }
+        }
+    }
+
+    private void finishWrites() {
+        writes.await();
+        writes.throwFailure();
+    }
+
+    /** The first entries replace the log that reserves email ids. */
+    private void write(AccountPart.Entries entries) {
+        AccountId id = account();
+        finishWrites(); // the append makes them durable
+        if (log == null) {
+            owners.close(id);
+            log = new ArrivingLog(id, store.accountLog(), random);
+        }
+        log.append(entries);
+    }
+
+    private void end(AccountPart.End end) {
+        AccountId id = account();
+        if (!end.entry().account().equals(id)) {
+            throw new MailException(MailError.INVALID, "This is the end of another account");
+        }
+        finishWrites();
+        if (log == null) {
+            throw new MailException(MailError.CORRUPTION, "The account's log is missing");
+        }
+        log.finish(end);
+        // Fails unless the whole state and the log fit together.
+        AccountState state = owners.owner(id).current();
+        here.check(end.entry(), state);
+        if (terms.mayBeOutdated()) {
+            var _ = here.lives().begin(id, given);
+        }
+        if (!terms.keepsRights()) {
+            owners.owner(id).executeAll(rights.narrowing(state));
+        }
+        AclIdentifiers.shares(owners.owner(id).current())
+                .recordIn(accounts.sharing(), id, end.entry().login());
+        for (StoredCredential it : end.credentials()) {
+            if (terms.keepsRights() || rights.keeps(it)) {
+                var _ = accounts.credentials().add(id, it);
+            }
+        }
+        if (end.logins().isPresent()) {
+            var logins = new StoredLogins(newId(), end.lastLogin(), end.logins().get());
+            var _ = accounts.logins().swap(id, Optional.empty(), logins);
+        }
+        end.retention().ifPresent(it -> store.retentions().put(id, it));
+        if (!end.expiry().equals(ExpirySetting.NONE)) {
+            store.expiries().put(id, end.expiry());
+        }
+        open(end.entry());
+    }
+
+    private void open(DirectoryEntry entry) {
+        AccountDirectory directory = accounts.directory();
+        boolean isOpen;
+        try {
+            // After a retry, the store may find the entry that this call has added.
+            isOpen =
+                    directory.add(entry)
+                            || directory
+                                    .find(entry.login())
+                                    .filter(it -> it.account().equals(entry.account()))
+                                    .isPresent();
+        } catch (RuntimeException doubtful) {
+            if (!(doubtful instanceof MailException refusal
+                    && refusal.error() == MailError.LIMIT)) {
+                leave(); // users may have logged in
+            }
+            throw doubtful;
+        }
+        if (!isOpen) {
+            throw new MailException(
+                    MailError.ALREADY_EXISTS, "Another account has taken a name of this one");
+        }
+        leave();
+        isComplete = true;
+    }
+
+    /**
+     * Returns the rights that were dropped. Fails with {@code INVALID} if the account is
+     * incomplete.
+     */
+    public List<String> finish() {
+        if (!isComplete) {
+            throw new MailException(MailError.INVALID, "The end of the account is missing");
+        }
+        return rights.dropped();
+    }
+
+    @Override
+    public void discard() {
+        writes.await();
+        AccountId id = account;
+        if (id == null) {
+            return;
+        }
+        try {
+            removeAll(id);
+        } catch (MailException failure) {
+            logger.atWarn()
+                    .addKeyValue("account", id)
+                    .setCause(failure)
+                    .log("Parts of an account that did not arrive stay until it is moved again");
+        } finally {
+            leave();
+        }
+    }
+
+    private UUID newId() {
+        return new UUID(random.nextLong(), random.nextLong());
+    }
+}

@@ -1,0 +1,91 @@
+package io.culver.node.transfer.move;
+
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.upkeep.AccountLives;
+import io.culver.model.AccountId;
+import io.culver.model.EntryId;
+import io.culver.model.Lives;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.random.RandomGenerator;
+
+/** The store at which accounts arrive, and the checks that can refuse them. */
+public record Destination(
+        AccountOwners owners,
+        Store store,
+        AccountStore accounts,
+        AccountLives lives,
+        Executor threads,
+        Clock clock,
+        RandomGenerator random) {
+    /**
+     * Fails with {@code ALREADY_EXISTS} if the account is here or a name is taken; as {@link
+     * AccountLives#requireKnownEverywhere} if it is to begin a life. Changes nothing.
+     *
+     * @return the last entry of the account as it was deleted here, while it can be undeleted
+     */
+    Optional<EntryId> check(AccountPart.Beginning beginning) {
+        AccountId id = beginning.account();
+        beginning.names().forEach(it -> requireFree(it, id));
+        if (beginning.terms().mayBeOutdated()) {
+            lives.requireKnownEverywhere("Unpacking an account");
+        }
+        Optional<Head> earlier = store.accountLog().head(id);
+        if (earlier.filter(it -> !it.isClosed()).isPresent() && isListed(id)) {
+            throw isHere();
+        }
+        return earlier.filter(it -> it.isClosed() && canBeUndeleted(id))
+                .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
+    }
+
+    /** Fails if the account cannot be used here. */
+    void check(DirectoryEntry entry, AccountState state) {
+        entry.names().forEach(it -> requireFree(it, entry.account()));
+        if (!state.lives().equals(Lives.FIRST)) {
+            lives.requireKnownEverywhere("An account that was restored or resynchronized");
+        }
+        accounts.directory().requireRoom(entry.login(), state.quotaSettings());
+    }
+
+    private void requireFree(LoginName name, AccountId id) {
+        Optional<DirectoryEntry> taken = accounts.directory().find(name);
+        if (taken.isPresent()) {
+            throw taken.get().account().equals(id)
+                    ? isHere()
+                    : new MailException(
+                            MailError.ALREADY_EXISTS, "Another account has the name " + name);
+        }
+    }
+
+    private static MailException isHere() {
+        return new MailException(MailError.ALREADY_EXISTS, "The account is here already");
+    }
+
+    /** Whether the account exists, maybe under another name. */
+    private boolean isListed(AccountId id) {
+        var isFound = new AtomicBoolean();
+        accounts.directory().forEach(it -> isFound.compareAndSet(false, it.account().equals(id)));
+        return isFound.get();
+    }
+
+    private boolean canBeUndeleted(AccountId id) {
+        var isFound = new AtomicBoolean();
+        accounts.directory()
+                .forEachDeletion(it ->
+                        isFound.compareAndSet(
+                                false,
+                                it.entry().account().equals(id)
+                                        && owners.isWithinRetention(id, it.time())));
+        return isFound.get();
+    }
+}

@@ -1,0 +1,64 @@
+package io.culver.node.upkeep;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A task resumes with the account that it had not finished. */
+@Description(
+        name = "search rebuild",
+        right = Right.MAIL,
+        task = true,
+        reportsProgress = true,
+        text = "Deletes indexes and their copies, and indexes the mail again.")
+public record RebuildIndexes(
+        @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
+        @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all)
+        implements Operation<UpkeepTopic, Handled> {
+
+    public RebuildIndexes {
+        var _ = new ChosenAccounts(account, all);
+    }
+
+    @Override
+    public Audit audit() {
+        return new ChosenAccounts(account, all).audit("rebuild-index");
+    }
+
+    @Override
+    public Handled run(Call<UpkeepTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Handled run(Call<UpkeepTopic> on, Consumer<Handled> progress) {
+        return Handled.each(
+                new ChosenAccounts(account, all),
+                on,
+                progress,
+                (name, counts) -> on.topic().indexes().rebuild(on.accounts().find(name), counts));
+    }
+
+    @Override
+    public void print(Handled result, Output out) {
+        result.latest()
+                .ifPresent(it -> {
+                    if (it.ended()) {
+                        out.line(
+                                "%s: rebuilt (%d messages)",
+                                account.orElse(it.account()), it.messages());
+                    } else {
+                        out.progress(
+                                "%s: %d of %d messages"
+                                        .formatted(it.account(), it.messages(), it.total()));
+                    }
+                });
+    }
+}

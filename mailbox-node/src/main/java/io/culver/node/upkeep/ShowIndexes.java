@@ -1,0 +1,162 @@
+package io.culver.node.upkeep;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Right;
+import io.culver.node.listing.ListAccounts;
+import io.culver.node.upkeep.grpc.SearchUpkeep;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** A search node may first have to fetch an index from its copy. */
+@Description(
+        name = "search status",
+        right = Right.MAIL,
+        reads = true,
+        takesLong = true,
+        text = "Shows the state of indexes and of their copies.")
+public record ShowIndexes(
+        @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
+        @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all,
+        @Argument(option = "--after", isInCommand = false, text = Paged.AFTER)
+                Optional<String> after,
+        @Argument(option = "--limit", isInCommand = false, text = Paged.LIMIT)
+                Optional<Integer> limit)
+        implements Operation<UpkeepTopic, ShowIndexes.Page>, Paged {
+
+    /** In no particular order; the command sorts all. */
+    public record Page(List<Status> accounts, Optional<String> next) {}
+
+    /**
+     * The index of one account.
+     *
+     * @param changes the number of the account's latest change
+     * @param index absent if its node has none yet
+     */
+    public record Status(
+            LoginName account,
+            long changes,
+            Optional<SearchUpkeep.Index> index,
+            Optional<SearchUpkeep.Copy> copy) {}
+
+    public ShowIndexes {
+        var _ = new ChosenAccounts(account, all);
+    }
+
+    @Override
+    public Audit audit() {
+        return new ChosenAccounts(account, all).audit("show-index");
+    }
+
+    @Override
+    public Page run(Call<UpkeepTopic> on) {
+        var chosen = new ChosenAccounts(account, all);
+        Optional<ListAccounts.Page> listed =
+                all
+                        ? Optional.of(
+                                new ListAccounts(
+                                                Optional.empty(),
+                                                false,
+                                                false,
+                                                Optional.empty(),
+                                                false,
+                                                false,
+                                                false,
+                                                after,
+                                                limit)
+                                        .run(on.with(on.topic().listing())))
+                        : Optional.empty();
+        List<LoginName> names =
+                listed.map(page -> page.accounts().stream().map(it -> it.account()))
+                        .orElseGet(account::stream)
+                        .toList();
+        List<Status> found = new ArrayList<>();
+        names.forEach(it ->
+                chosen.visit(
+                        it,
+                        name -> {
+                            AccountId id = on.accounts().find(name);
+                            SearchUpkeep.State state = on.topic().indexes().show(id);
+                            found.add(
+                                    new Status(
+                                            name,
+                                            on.topic().owners().owner(id).current().seq().value(),
+                                            state.index(),
+                                            state.copy()));
+                        }));
+        return new Page(found, listed.flatMap(ListAccounts.Page::next));
+    }
+
+    @Override
+    public void print(Page page, Output out) {
+        for (Status it :
+                page.accounts().stream()
+                        .sorted(Comparator.comparing(it -> it.account().value()))
+                        .toList()) {
+            it.index()
+                    .ifPresentOrElse(
+                            index -> print(it, index, out),
+                            () ->
+                                    out.line(
+                                            "%s: index: none on its node yet; the account has %d changes",
+                                            name(it), it.changes()));
+            out.line(
+                    "%s: copy: %s",
+                    name(it), it.copy().map(copy -> text(copy, it.changes())).orElse("none"));
+        }
+    }
+
+    private void print(Status status, SearchUpkeep.Index index, Output out) {
+        out.line(
+                "%s: index: up to change %d of %d, %d messages, %s in %d files",
+                name(status),
+                index.change(),
+                status.changes(),
+                index.messages(),
+                size(index.octets()),
+                index.files());
+        if (index.skippedDocuments() > 0) {
+            List<String> reasons =
+                    index.skipped().stream()
+                            .map(it -> it.reason() + " in " + it.messages() + " messages")
+                            .sorted()
+                            .toList();
+            out.line(
+                    "%s: attached documents without all of their text: %d (%s)",
+                    name(status),
+                    index.skippedDocuments(),
+                    reasons.isEmpty() ? "reasons unknown" : String.join(", ", reasons));
+        }
+    }
+
+    /** The argument is printed as it was typed. */
+    private LoginName name(Status status) {
+        return account.orElse(status.account());
+    }
+
+    private static String text(SearchUpkeep.Copy copy, long changes) {
+        return "up to change %d of %d, %s in %d files%s"
+                .formatted(
+                        copy.change(),
+                        changes,
+                        size(copy.octets()),
+                        copy.files(),
+                        copy.readable() ? "" : ", in a format that its node cannot read");
+    }
+
+    private static String size(long octets) {
+        return octets < 10 << 20
+                ? Math.ceilDiv(octets, 1 << 10) + " KiB"
+                : String.format(Locale.ROOT, "%.1f MiB", octets / 1048576.0);
+    }
+}

@@ -1,0 +1,74 @@
+package io.culver.node.upkeep;
+
+import io.culver.mailbox.upkeep.VerifyAccount;
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A task resumes with the account that it had not finished. */
+@Description(
+        name = "account verify",
+        right = Right.MAIL,
+        task = true,
+        reportsProgress = true,
+        text = {
+            "Checks the stored data of accounts against their logs.",
+            "Repairs nothing. Prints a line for each difference; the exit code is 1 if there are any."
+        })
+public record VerifyAccounts(
+        @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
+        @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all,
+        @Argument(
+                        option = "--content",
+                        text = "Also reads the content of every message and checks its SHA-256.")
+                boolean content)
+        implements Operation<UpkeepTopic, Verified> {
+
+    public VerifyAccounts {
+        var _ = new ChosenAccounts(account, all);
+    }
+
+    @Override
+    public Audit audit() {
+        return new ChosenAccounts(account, all).audit("verify-account");
+    }
+
+    @Override
+    public Verified run(Call<UpkeepTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Verified run(Call<UpkeepTopic> on, Consumer<Verified> progress) {
+        var verification = on.topic().verification();
+        return new Findings(Findings.earlier(on), progress)
+                .verify(
+                        new ChosenAccounts(account, all),
+                        on,
+                        (id, found) -> verification.verify(id, content, new Listener(found)));
+    }
+
+    private record Listener(Findings.OfAccount found) implements VerifyAccount.Listener {
+        @Override
+        public void progress(long entries, long messages) {
+            found.progress(messages, entries, 0);
+        }
+
+        @Override
+        public void difference(String what) {
+            found.difference(what);
+        }
+    }
+
+    @Override
+    public void print(Verified result, Output out) {
+        result.print(out, account, it -> it.entries() + " entries, " + it.messages() + " messages");
+    }
+}

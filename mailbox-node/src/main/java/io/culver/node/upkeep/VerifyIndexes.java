@@ -1,0 +1,73 @@
+package io.culver.node.upkeep;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.task.Relay;
+import io.culver.node.upkeep.grpc.SearchUpkeep;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** A task resumes with the account that it had not finished. */
+@Description(
+        name = "search verify",
+        right = Right.SYSTEM,
+        task = true,
+        reportsProgress = true,
+        text = {
+            "Indexes the mail a second time and compares. Changes nothing.",
+            "Prints a line for each difference; the exit code is 1 if there are any."
+        })
+public record VerifyIndexes(
+        @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,
+        @Argument(option = "--all", text = ChosenAccounts.ALL) boolean all)
+        implements Operation<UpkeepTopic, Verified> {
+
+    public VerifyIndexes {
+        var _ = new ChosenAccounts(account, all);
+    }
+
+    @Override
+    public Audit audit() {
+        return new ChosenAccounts(account, all).audit("verify-index");
+    }
+
+    @Override
+    public Verified run(Call<UpkeepTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public Verified run(Call<UpkeepTopic> on, Consumer<Verified> progress) {
+        SearchUpkeep search = on.topic().indexes();
+        Verified earlier = Findings.earlier(on);
+        return Relay.run(
+                earlier,
+                progress,
+                report ->
+                        new Findings(earlier, report)
+                                .verify(
+                                        new ChosenAccounts(account, all),
+                                        on,
+                                        (id, found) ->
+                                                search.verify(
+                                                        id,
+                                                        (messages, expunged) ->
+                                                                found.progress(
+                                                                        messages, 0, expunged),
+                                                        found::difference)));
+    }
+
+    @Override
+    public void print(Verified result, Output out) {
+        result.print(
+                out,
+                account,
+                it -> it.messages() + " messages, " + it.expunged() + " more that are expunged");
+    }
+}

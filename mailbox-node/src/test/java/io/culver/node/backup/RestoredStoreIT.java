@@ -1,0 +1,280 @@
+package io.culver.node.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.LogBounds;
+import io.culver.mailbox.owner.OwnerEnvironment;
+import io.culver.mailbox.owner.OwnerMetrics;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.watch.NewMailNotices;
+import io.culver.model.AccountId;
+import io.culver.model.Attempt;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.Flags;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
+import io.culver.model.OpId;
+import io.culver.model.QuotaLimits;
+import io.culver.storage.UnusableStoreException;
+import io.culver.storage.cassandra.CassandraConfig;
+import io.culver.storage.cassandra.ClusterSurvey;
+import io.culver.storage.cassandra.SharedCassandra;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Repairs what snapshots of different moments leave in Cassandra's tables. */
+class RestoredStoreIT {
+    private static final CassandraConfig config = SharedCassandra.config("restored_store");
+    private static final UUID BACKUP = UUID.randomUUID();
+    private static final MailboxName INBOX = MailboxName.INBOX;
+    private static final DeletionsMeanwhile NO_DELETIONS =
+            new DeletionsMeanwhile(Set.of(), List.of());
+
+    @SuppressWarnings("NullAway.Init") // open comes first
+    private static CassandraStore.Restoring target;
+
+    private static CqlSession session;
+
+    private final Store store = target.store();
+    private final AccountDirectory directory = store.accounts().directory();
+    private final AccountId account = new AccountId(UUID.randomUUID());
+    private final DirectoryEntry entry =
+            new DirectoryEntry(
+                    new LoginName(account + "@example.org"), account, new PasswordHash("$x$"));
+    private final Map<LoginName, String> outcomes = new HashMap<>();
+
+    @BeforeAll
+    static void open() {
+        target = CassandraStore.openToRestore(config, BACKUP);
+        session = SharedCassandra.connect(config);
+    }
+
+    @AfterAll
+    static void close() {
+        session.close();
+        target.store().close();
+    }
+
+    @BeforeEach
+    void addAccount() {
+        store.accountLog().create(account);
+        try (AccountOwners node = node()) {
+            var _ =
+                    node.owner(account)
+                            .execute(
+                                    new OpId(UUID.randomUUID()),
+                                    new Request.CreateMailbox(INBOX, Optional.empty()));
+        }
+        assertTrue(directory.add(entry));
+    }
+
+    private AccountOwners node() {
+        return new AccountOwners(
+                new OwnerEnvironment(
+                        store.accountLog(),
+                        store.snapshots(),
+                        store.retentions(),
+                        new DeleteContents(store.messages(), store.blobs()),
+                        Clock.systemUTC(),
+                        new Random(),
+                        _ -> {},
+                        Thread::startVirtualThread,
+                        new OwnerMetrics(
+                                new SimpleMeterRegistry(), OpenTelemetry.noop().getTracer("test")),
+                        Duration.ofDays(14),
+                        new LogBounds(1, 1, 0),
+                        QuotaLimits.NONE),
+                DataSize.ofMebibytes(16));
+    }
+
+    /** Appends by a new node, which writes a checkpoint and trims the log. */
+    private void append(int size) {
+        try (AccountOwners node = node()) {
+            var appends =
+                    new AppendMessages(
+                            node,
+                            store,
+                            new NewMailNotices((_, _) -> {}, Runnable::run),
+                            Clock.systemUTC(),
+                            new Random(),
+                            Runnable::run);
+            var upload = appends.begin(account, Attempt.first(new OpId(UUID.randomUUID())), INBOX);
+            upload.start(new DataSize(size), Flags.NONE, Optional.empty());
+            upload.write(ByteBuffer.wrap("x".repeat(size).getBytes(StandardCharsets.US_ASCII)));
+            upload.commit();
+        }
+    }
+
+    private Head head() {
+        return store.accountLog().head(account).orElseThrow();
+    }
+
+    /** The last entry before the life that the restore has begun. */
+    private ModSeq keptUpTo() {
+        return node().owner(account).current().lives().later().getLast().follows();
+    }
+
+    private void repair(Instant begun, DeletionsMeanwhile deletions) {
+        new RestoredStore(
+                        store,
+                        store.accounts(),
+                        target.rows(),
+                        begun,
+                        Runnable::run,
+                        Clock.systemUTC(),
+                        new Random(1))
+                .repairAll(
+                        deletions,
+                        new RestoredStore.Listener() {
+                            @Override
+                            public void restored(LoginName login, boolean isCut) {
+                                outcomes.put(login, isCut ? "cut" : "whole");
+                            }
+
+                            @Override
+                            public void damaged(LoginName login, String cause) {
+                                outcomes.put(login, cause);
+                            }
+                        });
+    }
+
+    private List<Deletion> deletions() {
+        List<Deletion> found = new ArrayList<>();
+        directory.forEachDeletion(found::add);
+        return found.stream().filter(it -> it.entry().account().equals(account)).toList();
+    }
+
+    /**
+     * Otherwise the large message that gets the email id of the small one would have its octets.
+     */
+    @Test
+    void aCutLogHasItsEarlierCheckpointAndNoLaterContents() {
+        append(10);
+        Head before = head();
+        append(20);
+        append(300_000);
+        List<EmailId> contents = target.rows().contents(account, new EmailId(1), 1_000);
+        Head newest = head();
+        assertTrue(newest.floor().isAfter(before.seq()));
+        // The replica that has the newest checkpoint has missed the commits before it.
+        target.rows().putHead(account, before.with(newest.checkpoint(), newest.floor()));
+
+        repair(Instant.now(), NO_DELETIONS);
+        assertEquals("cut", outcomes.get(entry.login()));
+        assertEquals(before.seq(), keptUpTo());
+        assertEquals(List.of(), node().verify(account).differences());
+        assertEquals(3, contents.size());
+        assertEquals(
+                List.of(new EmailId(1)), target.rows().contents(account, new EmailId(1), 1_000));
+        append(30_000);
+        assertEquals(List.of(), node().verify(account).differences());
+        repair(Instant.now(), NO_DELETIONS);
+        assertEquals("whole", outcomes.get(entry.login()));
+    }
+
+    @Test
+    void aGapIsCutOnlyIfItIsYoungerThanTheBackup() {
+        append(10);
+        Head newest = head();
+        target.rows().deleteEntry(account, newest.seq());
+        repair(Instant.now().plus(Duration.ofMinutes(2)), NO_DELETIONS);
+        assertEquals(
+                "The log lacks entry %s, which is older than the backup"
+                        .formatted(newest.seq().value()),
+                outcomes.get(entry.login()));
+        assertEquals(newest, head());
+        repair(Instant.now().minus(Duration.ofHours(1)), NO_DELETIONS);
+        assertEquals(newest.seq(), keptUpTo().next());
+        assertEquals(List.of(), node().verify(account).differences());
+    }
+
+    @Test
+    void aNameWithoutItsClaimIsFoundAgain() {
+        DirectoryEntry renamed = entry.with(new LoginName("new-" + entry.login()), Set.of());
+        assertEquals(AccountDirectory.Outcome.DONE, directory.replace(entry, renamed));
+        session.execute(
+                "DELETE FROM account_name WHERE name = ? IF EXISTS", renamed.login().value());
+        assertEquals(Optional.empty(), directory.find(renamed.login()));
+        repair(Instant.now(), NO_DELETIONS);
+        assertEquals(Optional.of(renamed), directory.find(renamed.login()));
+    }
+
+    @Test
+    void aDeletionDuringTheBackupIsCompleted() {
+        var deletion = new Deletion(entry, Instant.EPOCH);
+        target.rows().record(deletion);
+        repair(Instant.now(), DeletionsMeanwhile.between(List.of(), List.of(deletion)));
+        assertEquals(Optional.empty(), directory.find(entry.login()));
+        assertTrue(head().isClosed());
+        assertEquals(List.of(deletion), deletions());
+    }
+
+    /** With the record, its passwords would be deleted when the retention ends. */
+    @Test
+    void aDeletionThatWasTakenBackLeavesNoRecord() {
+        target.rows().record(new Deletion(entry, Instant.EPOCH));
+        repair(Instant.now(), NO_DELETIONS);
+        assertEquals(Optional.of(entry), directory.find(entry.login()));
+        assertEquals(List.of(), deletions());
+    }
+
+    @Test
+    void anAccountThatWasUndeletedDuringTheBackupCanBeUndeletedAgain() {
+        assertTrue(directory.delete(entry.login(), Instant.EPOCH));
+        List<Deletion> before = deletions();
+        directory.forgetDeletion(account);
+        repair(Instant.now(), DeletionsMeanwhile.between(before, List.of()));
+        assertEquals(before, deletions());
+        assertTrue(head().isClosed());
+    }
+
+    @Test
+    void noServiceUsesTheKeyspaceBeforeTheEnd() {
+        CassandraConfig other = SharedCassandra.config("restored_at_last");
+        CassandraStore.openToRestore(other, BACKUP).store().close();
+        var refusal = assertThrows(UnusableStoreException.class, () -> SharedCassandra.open(other));
+        assertTrue(
+                String.valueOf(refusal.getMessage()).contains("is being restored"),
+                refusal::getMessage);
+        assertThrows(
+                UnusableStoreException.class,
+                () -> CassandraStore.openToRestore(other, UUID.randomUUID()));
+        try (var survey = new ClusterSurvey(other)) {
+            assertEquals(Optional.of(BACKUP), survey.restoring());
+            survey.finishRestore(BACKUP);
+        }
+        SharedCassandra.open(other).close();
+    }
+}

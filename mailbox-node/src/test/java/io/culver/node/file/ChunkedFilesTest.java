@@ -1,0 +1,141 @@
+package io.culver.node.file;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.BlobId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.node.api.Caller;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Table;
+import io.culver.testkit.ManualClock;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChunkedFilesTest {
+    private static final Caller OWNER = Caller.NOBODY;
+
+    private final Store store = MemoryStore.open();
+    private final Registry registry = store.accounts().registry();
+    private final ManualClock clock = new ManualClock();
+    private final ChunkedFiles files =
+            new ChunkedFiles(registry, store.blobs(), clock, new SplittableRandom(1));
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, FileLimits.CHUNK_OCTETS, 65 * FileLimits.CHUNK_OCTETS + 1})
+    void returnsWhatWasWritten(int size) throws IOException {
+        byte[] octets = new byte[size];
+        new SplittableRandom(2).nextBytes(octets);
+
+        StoredFile file = write(octets);
+
+        assertEquals(new StoredFiles.Entry("a.csv", size), files.describe(file));
+        assertArrayEquals(octets, files.open(file).readAllBytes());
+    }
+
+    @Test
+    void storesNeitherTheKeyNorTheText() {
+        StoredFile file = write("password".getBytes(StandardCharsets.US_ASCII));
+        Registry.Row row = registry.list("file", "", 2).getFirst();
+        BlobId blob = FileCipher.blob(row.name());
+
+        assertFalse((row.name() + text(row.value())).contains(file.value()));
+        assertFalse(text(store.blobs().get(blob, 0)).contains("password"));
+
+        store.blobs().delete(blob, 1);
+        store.blobs().put(blob, 0, Octets.wrap(new byte[24]));
+        assertEquals(
+                MailError.CORRUPTION,
+                assertThrows(MailException.class, files.open(file)::read).error());
+    }
+
+    @Test
+    void deletesFilesThatExpiredOrBrokeOff() {
+        StoredFile old = write(new byte[1]);
+        byte[] piece = new byte[FileLimits.CHUNK_OCTETS];
+        files.create(OWNER, "of a killed node").write(piece, 0, piece.length);
+        List<Registry.Row> rows = registry.list("file", "", 9);
+        try (StoredFiles.Writer cancelled = files.create(OWNER, "cancelled")) {
+            cancelled.write(piece, 0, piece.length);
+        }
+        assertEquals(rows, registry.list("file", "", 9));
+
+        clock.advance(FileLimits.AGE.plusSeconds(1));
+        StoredFile young = write(new byte[1]);
+        files.sweep();
+
+        assertEquals(1, files.describe(young).size());
+        assertThrows(MailException.class, () -> files.describe(old));
+        assertEquals(2, rows.size());
+        rows.forEach(it ->
+                assertThrows(
+                        MailException.class,
+                        () -> store.blobs().get(FileCipher.blob(it.name()), 0)));
+    }
+
+    @Test
+    void limitsTheFilesAndOctetsOfACaller() {
+        int chunks = (int) (FileLimits.OCTETS / FileLimits.CHUNK_OCTETS) - 1;
+        var rows = new Table<>(registry, "file", ChunkedFiles.Row.class);
+        assertTrue(
+                rows.add(
+                        "large",
+                        new ChunkedFiles.Row(
+                                OWNER.key(),
+                                "large",
+                                chunks,
+                                Optional.empty(),
+                                clock.instant(),
+                                List.of())));
+        assertEquals(
+                MailError.TOO_BIG,
+                assertThrows(
+                                MailException.class,
+                                () -> write(new byte[FileLimits.CHUNK_OCTETS + 1]))
+                        .error());
+
+        for (int i = 1; i < FileLimits.FILES; i++) {
+            var _ = write(new byte[0]);
+        }
+        assertEquals(
+                MailError.LIMIT,
+                assertThrows(MailException.class, () -> write(new byte[0])).error());
+    }
+
+    @Test
+    void clearsOnlyTheFilesOfTheCaller() {
+        StoredFile own = write(new byte[1]);
+        StoredFile other = files.create(Caller.OPERATOR, "other").finish();
+
+        assertEquals(1, files.deleteAll(OWNER));
+
+        assertThrows(MailException.class, () -> files.describe(own));
+        assertEquals("other", files.describe(other).name());
+    }
+
+    private StoredFile write(byte[] octets) {
+        try (StoredFiles.Writer writer = files.create(OWNER, "a.csv")) {
+            writer.write(octets, 0, octets.length);
+            return writer.finish();
+        }
+    }
+
+    private static String text(Octets octets) {
+        return new String(octets.toArray(), StandardCharsets.ISO_8859_1);
+    }
+}

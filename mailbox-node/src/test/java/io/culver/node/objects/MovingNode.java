@@ -1,0 +1,140 @@
+package io.culver.node.objects;
+
+import static io.culver.node.objects.ModelMail.ACCOUNT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.objects.access.KeyDeleter;
+import io.culver.node.objects.access.ObjectEnvironment;
+import io.culver.node.objects.access.ObjectsConfig;
+import io.culver.node.objects.domain.ObjectName;
+import io.culver.node.objects.domain.ObjectTimes;
+import io.culver.node.objects.move.Collector;
+import io.culver.node.objects.move.LocationCounts;
+import io.culver.node.objects.move.Mover;
+import io.culver.node.objects.move.Tally;
+import io.culver.node.objects.read.ObjectReaders;
+import io.culver.storage.bucket.Bucket;
+import io.culver.storage.codec.SealingKeys;
+import io.culver.testkit.ManualClock;
+import io.culver.testkit.bucket.FakeObjects;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+
+/** One node with the standard times, an account and two buckets, on a manual clock. */
+abstract class MovingNode {
+    static final Duration DAY = Duration.ofDays(1);
+
+    final ManualClock clock = new ManualClock();
+    final SplittableRandom random = new SplittableRandom(1);
+    final Store store = MemoryStore.open();
+    final ModelMail mail = new ModelMail();
+    final FakeObjects first = new FakeObjects(clock, random, Duration.ZERO);
+    final FakeObjects second = new FakeObjects(clock, random, Duration.ZERO);
+
+    ObjectEnvironment node = node(SealingKeys.none(), first);
+
+    ObjectEnvironment node(SealingKeys keys, FakeObjects... buckets) {
+        var config =
+                new ObjectsConfig(
+                        Stream.of(buckets).<Bucket>map(it -> new FakeBucket("fake", it)).toList(),
+                        keys,
+                        ObjectTimes.STANDARD,
+                        true,
+                        true,
+                        DataSize.ofMebibytes(64));
+        return ObjectEnvironment.of(
+                config,
+                store,
+                clock,
+                random,
+                clock::advance,
+                Runnable::run,
+                new SimpleMeterRegistry());
+    }
+
+    @BeforeEach
+    void createAccount() {
+        store.accountLog().create(ACCOUNT);
+    }
+
+    List<EmailId> add(int count, int size) {
+        return IntStream.range(0, count)
+                .mapToObj(_ -> {
+                    byte[] body = new byte[size];
+                    random.nextBytes(body);
+                    return mail.add(store, body, clock.instant());
+                })
+                .toList();
+    }
+
+    /** Runs the rounds of some days, and returns how many messages were skipped. */
+    long pass(int days) {
+        var mover = new Mover(node, mail, new ObjectReaders(node).blobs());
+        var tally = new Tally(node.meters());
+        for (int round = 0; round < 4 * days; round++) {
+            clock.advance(DAY.dividedBy(4));
+            node.watch().check();
+            mover.visitIfDue(ACCOUNT, tally);
+            new Collector(node, mail).collectIfDue(ObjectName.hash(ACCOUNT), (_, _) -> {});
+        }
+        return tally.count(Tally.Kind.SKIPPED);
+    }
+
+    LocationCounts census() {
+        var census = new LocationCounts(node.records());
+        census.add(ACCOUNT, mail.survey(ACCOUNT));
+        return census;
+    }
+
+    long moved() {
+        return census().in(LocationCounts.Place.BUCKET).messages();
+    }
+
+    static List<String> parcels(FakeObjects bucket) {
+        return bucket.contents().keySet().stream().filter(it -> it.contains("/")).toList();
+    }
+
+    void assertReadable() {
+        BlobStore blobs = new ObjectReaders(node).blobs();
+        mail.living.forEach(
+                (email, it) -> assertEquals(it.octets(), ModelMail.read(blobs, email, it.blob())));
+    }
+
+    MailError refusal(EmailId email, Blob blob) {
+        return assertThrows(
+                        MailException.class,
+                        () -> ModelMail.read(new ObjectReaders(node).blobs(), email, blob))
+                .error();
+    }
+
+    Blob blob(EmailId email) {
+        return Objects.requireNonNull(mail.living.get(email)).blob();
+    }
+
+    void expire(List<EmailId> emails) {
+        emails.forEach(mail.living::remove);
+        assertEquals(
+                emails.size(),
+                new KeyDeleter(
+                                new DeleteContents(store.messages(), store.blobs()),
+                                node.records(),
+                                _ -> {})
+                        .delete(ACCOUNT, emails));
+    }
+}

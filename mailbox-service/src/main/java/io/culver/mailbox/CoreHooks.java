@@ -1,0 +1,52 @@
+package io.culver.mailbox;
+
+import io.culver.mailbox.owner.Bookmark;
+import io.culver.mailbox.owner.LogReceiver;
+import io.culver.model.AccountId;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Where the core calls the topics of its node, which it does not know. Topics add themselves before
+ * the node serves.
+ */
+public final class CoreHooks {
+    private final List<LogReceiver> receivers = new CopyOnWriteArrayList<>();
+    private final List<Predicate<AccountId>> sweepers = new CopyOnWriteArrayList<>();
+
+    CoreHooks() {}
+
+    public void onCommit(LogReceiver receiver) {
+        receivers.add(receiver);
+    }
+
+    /**
+     * Adds work for each account that is swept. It runs on the account's node, and returns whether
+     * anything was due.
+     */
+    public void onSweep(Predicate<AccountId> sweeper) {
+        sweepers.add(sweeper);
+    }
+
+    Consumer<Bookmark> beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
+        Consumer<Bookmark> afterwards = _ -> {};
+        for (LogReceiver it : receivers) {
+            afterwards = afterwards.andThen(it.beforeCommit(account, entries));
+        }
+        return afterwards;
+    }
+
+    void resume(AccountId account, int receiver) {
+        receivers.forEach(it -> it.resume(account, receiver));
+    }
+
+    boolean sweep(AccountId account) {
+        boolean wasDue = false;
+        for (Predicate<AccountId> it : sweepers) {
+            wasDue |= it.test(account);
+        }
+        return wasDue;
+    }
+}

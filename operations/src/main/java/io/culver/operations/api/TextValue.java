@@ -1,9 +1,0 @@
-package io.culver.operations.api;
-
-/**
- * A value that is text on the command line and in JSON: a public record of one {@code String},
- * whose constructor checks it.
- */
-public interface TextValue {
-    String value();
-}

@@ -1,5 +1,0 @@
-/** Old mail in object storage. */
-@NullMarked
-package io.culver.operations.objects;
-
-import org.jspecify.annotations.NullMarked;

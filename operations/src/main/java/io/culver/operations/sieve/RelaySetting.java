@@ -1,7 +1,0 @@
-package io.culver.operations.sieve;
-
-/**
- * Whether {@code culver.lmtp.relay} is set for this node. Scripts need it to forward and answer
- * mail.
- */
-public record RelaySetting(boolean isSet) {}

@@ -1,8 +1,0 @@
-/**
- * Imports, exports and moves, done by a mailbox node. The module {@code transfer} does the work, as
- * it does for the commands that use the local disk.
- */
-@NullMarked
-package io.culver.operations.transfer;
-
-import org.jspecify.annotations.NullMarked;
