@@ -124,7 +124,10 @@ public final class MailboxNode implements AutoCloseable {
         this.settings = settings;
         this.process = process;
         dispatcher =
-                new Dispatcher(core.accounts().accounts(), core.accounts().store().directory());
+                new Dispatcher(
+                        core.accounts().accounts(),
+                        core.accounts().store().directory(),
+                        core.node().peers());
         var consent = new SupportConsent(core.mail().owners(), core.node().clock());
 
         backups = BackupTopic.of(core, buckets);

@@ -4,7 +4,9 @@ import io.culver.mailbox.grpc.AdministrationLog;
 import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.MetricsInterceptor;
 import io.culver.mailbox.grpc.OriginInterceptor;
+import io.culver.mailbox.grpc.ReleaseCheck;
 import io.culver.mailbox.grpc.TokenInterceptor;
+import io.culver.mailbox.peer.Peers;
 import io.culver.proto.ErrorInterceptor;
 import io.culver.proto.log.ReceivedFacts;
 import io.culver.proto.server.CallingFrontEnd;
@@ -24,6 +26,7 @@ final class GuardedServices {
     private static final Logger log = LoggerFactory.getLogger(GuardedServices.class);
 
     private final List<BindableService> nodes;
+    private final Peers peers;
 
     /** The checks of calls by other nodes, the first one last. */
     private final List<ServerInterceptor> checks;
@@ -35,11 +38,16 @@ final class GuardedServices {
      * @param checks of calls by other nodes
      */
     GuardedServices(
-            List<BindableService> nodes, List<ServerInterceptor> checks, MeterRegistry meters) {
+            List<BindableService> nodes,
+            List<ServerInterceptor> checks,
+            Peers peers,
+            MeterRegistry meters) {
 
         this.nodes = nodes;
 
         this.checks = new ArrayList<>(checks);
+        this.peers = peers;
+        this.checks.addFirst(ReleaseCheck.forFrontEnds(peers));
         this.checks.add(new CallingFrontEnd.Recognition());
         interceptors = List.of(errors(meters), new MetricsInterceptor(meters), new ReceivedFacts());
     }
@@ -74,8 +82,9 @@ final class GuardedServices {
 
     private Stream<ServerServiceDefinition> guarded(
             Stream<BindableService> unguarded, TokenInterceptor gate) {
-        return unguarded.map(
-                it -> ServerInterceptors.intercept(asOperators(it.bindService()), gate));
+        return unguarded
+                .map(it -> ServerInterceptors.intercept(it, ReleaseCheck.forOperators(peers)))
+                .map(it -> ServerInterceptors.intercept(asOperators(it), gate));
     }
 
     /** The service with errors and metrics. Its changes are recorded as those of an operator. */

@@ -19,7 +19,6 @@ import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
-import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
@@ -133,7 +132,7 @@ public final class MailboxService implements AutoCloseable {
                         config.sweptPerSecond() > 0,
                         outside.isPresent()));
         all.add(new DialoguesGrpcService(dialogues));
-        services = new GuardedServices(all, checks(), node.meters());
+        services = new GuardedServices(all, checks(), node.peers(), node.meters());
         startRounds();
     }
 
@@ -185,8 +184,7 @@ public final class MailboxService implements AutoCloseable {
                                 node.clock(),
                                 node.random(),
                                 node.meters()));
-        service.accounts()
-                .guardNewForms(use -> node.peers().require(Capability.ACCOUNT_FORMS, use));
+        service.accounts().guardNewForms(node.peers()::require);
         return service;
     }
 

@@ -8,9 +8,10 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,14 +21,14 @@ import java.util.function.UnaryOperator;
 public final class AccountNames {
     private final AccountDirectory directory;
 
-    private final Consumer<String> requireUpgraded;
+    private final BiConsumer<Release, String> requireUpgraded;
 
     /** For those who add no alias. */
     AccountNames(AccountDirectory directory) {
-        this(directory, _ -> {});
+        this(directory, (_, _) -> {});
     }
 
-    AccountNames(AccountDirectory directory, Consumer<String> requireUpgraded) {
+    AccountNames(AccountDirectory directory, BiConsumer<Release, String> requireUpgraded) {
         this.requireUpgraded = requireUpgraded;
         this.directory = directory;
     }
@@ -85,8 +86,9 @@ public final class AccountNames {
     void checkNewAlias(LoginName alias) {
         NewNames.checkAlias(alias);
         if (NewNames.isCatchAll(alias)) {
-            requireUpgraded.accept("A catch-all");
+            requireUpgraded.accept(Release.V0_4, "A catch-all");
         }
+        requireUpgraded.accept(Release.V0_2, "An alias");
     }
 
     /** Removes an alias. Fails with {@code INVALID} if the account does not have it. */

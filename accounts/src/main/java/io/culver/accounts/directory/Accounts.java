@@ -18,6 +18,7 @@ import io.culver.model.NewAccount;
 import io.culver.model.NewAccount.Credential;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import java.time.Clock;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public final class Accounts {
     private final List<BiConsumer<DirectoryEntry, Secret>> passwordListeners =
             new CopyOnWriteArrayList<>();
 
-    private volatile Consumer<String> requireUpgraded = _ -> {};
+    private volatile BiConsumer<Release, String> requireUpgraded = (_, _) -> {};
 
     public Accounts(
             AccountStore store,
@@ -59,7 +60,8 @@ public final class Accounts {
             RandomGenerator random) {
         this.store = store;
         this.directory = store.directory();
-        this.names = new AccountNames(directory, use -> requireUpgraded.accept(use));
+        this.names =
+                new AccountNames(directory, (release, use) -> requireUpgraded.accept(release, use));
         this.groups = new Groups(store);
         this.deletion = new AccountDeletion(store, mail, this::announce, clock);
         this.mail = mail;
@@ -87,16 +89,14 @@ public final class Accounts {
         listeners.add(listener);
     }
 
-    /** Sets what refuses a use, which it gets in words, while nodes before 0.4 would misread it. */
-    public void guardNewForms(Consumer<String> guard) {
+    /** Sets what refuses a use, which it gets in words, while a node before a release runs. */
+    public void guardNewForms(BiConsumer<Release, String> guard) {
         requireUpgraded = guard;
     }
 
     private PasswordHash hash(Credential credential, Urgency urgency) {
         PasswordHash hash = passwords.hash(credential, urgency);
-        if (HashSchemes.isNew(hash)) {
-            requireUpgraded.accept("A hash of this kind");
-        }
+        requireUpgraded.accept(HashSchemes.firstReadBy(hash), "A hash of this kind");
         return hash;
     }
 

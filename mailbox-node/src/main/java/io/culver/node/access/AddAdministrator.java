@@ -1,10 +1,10 @@
 package io.culver.node.access;
 
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.mailbox.peer.Capability;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -84,6 +84,11 @@ public record AddAdministrator(
     }
 
     @Override
+    public Release needs() {
+        return domains.isEmpty() ? Release.V0_1 : Release.V0_3;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("add-administrator").withAccount(name);
     }
@@ -91,11 +96,7 @@ public record AddAdministrator(
     @Override
     public Added run(Call<AccessTopic> on) {
         if (isWithoutContent()) {
-            on.topic()
-                    .peers()
-                    .require(
-                            Capability.TOKENS_WITHOUT_CONTENT,
-                            "A read-only administrator without --content");
+            on.topic().peers().require(Release.V0_4, "A read-only administrator without --content");
         }
         Optional<AccountId> account = on.directory().find(name).map(DirectoryEntry::account);
         return new Added(on.topic().administrators().add(this, account), account.isPresent());

@@ -96,6 +96,11 @@ public final class Administrators {
         return found.isPresent();
     }
 
+    /** Returns whether their row was damaged. A link to it has no effect without the row. */
+    boolean removeIfDamaged(LoginName name) {
+        return rows.deleteIfDamaged(name.value());
+    }
+
     public Optional<Administrator> find(LoginName name) {
         return rows.find(name.value());
     }

@@ -39,6 +39,9 @@ public record RemoveAdministrator(
     @Override
     public Removed run(Call<AccessTopic> on) {
         Administrators administrators = on.topic().administrators();
+        if (administrators.removeIfDamaged(name)) {
+            return new Removed(List.of());
+        }
         Administrator found =
                 administrators
                         .find(name)

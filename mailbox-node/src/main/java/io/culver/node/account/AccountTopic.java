@@ -9,6 +9,7 @@ import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.upkeep.MailSettings;
+import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.AccessTrail;
@@ -33,6 +34,7 @@ public record AccountTopic(
         Passwords passwords,
         ActingUsers actingUsers,
         StoreCopy copy,
+        FrontEndSessions frontEnds,
         Executor threads,
         Access access,
         AccessTrail trail,
@@ -81,6 +83,7 @@ public record AccountTopic(
                 core.accounts().passwords(),
                 core.accounts().actingUsers(),
                 core.copy(),
+                core.watches().sessions(),
                 core.threads(),
                 access.access(),
                 access.trail(),

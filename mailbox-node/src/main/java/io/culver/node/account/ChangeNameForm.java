@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -53,6 +54,11 @@ public record ChangeNameForm(
     }
 
     @Override
+    public Release needs() {
+        return sets() ? Release.V0_3 : Release.V0_1;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of(sets() || reset ? "set-name-form" : "show-name-form").withAccount(account);
     }
@@ -61,6 +67,9 @@ public record ChangeNameForm(
     public Result run(Call<AccountTopic> on) {
         if (sets() && reset) {
             throw new MailException(MailError.INVALID, "give either --reset or a form");
+        }
+        if (sets()) {
+            on.topic().frontEnds().require(needs(), "A form of names");
         }
         if (sets() || reset) {
             on.topic()

@@ -2,6 +2,7 @@ package io.culver.node.account;
 
 import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -30,6 +31,11 @@ public record ChangeRetention(
 
     /** The period that applies afterwards. */
     public record Retained(Duration retention) {}
+
+    @Override
+    public Release needs() {
+        return period.isPresent() ? Release.V0_2 : Release.V0_1;
+    }
 
     @Override
     public Audit audit() {

@@ -1,6 +1,7 @@
 package io.culver.node.account;
 
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -13,6 +14,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "account disable",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         text = {
             "Refuses all logins to an account, and ends its sessions.",
             "Its mail is kept until the account is enabled or deleted."

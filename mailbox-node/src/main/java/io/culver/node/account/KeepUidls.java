@@ -3,6 +3,7 @@ package io.culver.node.account;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Uid;
 import io.culver.model.Uidls;
 import io.culver.node.api.Argument;
@@ -49,6 +50,11 @@ public record KeepUidls(
 
     /** A message of INBOX with its UIDL. */
     public record Kept(long uid, String uidl) {}
+
+    @Override
+    public Release needs() {
+        return uidls.isEmpty() ? Release.V0_1 : Release.V0_3;
+    }
 
     @Override
     public Audit audit() {

@@ -3,6 +3,7 @@ package io.culver.node.account;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -24,6 +25,7 @@ import java.util.function.Consumer;
 @Description(
         name = "account resync",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         task = true,
         reportsProgress = true,
         text = {

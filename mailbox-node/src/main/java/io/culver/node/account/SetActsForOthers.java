@@ -2,6 +2,7 @@ package io.culver.node.account;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.access.AccessTrail;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -15,6 +16,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "account acts-for-others",
         right = Right.SYSTEM,
+        needs = Release.V0_2,
         text = {
             "Sets whether a user may log in to all other accounts with their own credentials.",
             "Programs that move mail, and groupware, need such a user. Each such login is logged."

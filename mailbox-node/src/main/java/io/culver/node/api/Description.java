@@ -1,5 +1,6 @@
 package io.culver.node.api;
 
+import io.culver.model.Release;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -16,6 +17,12 @@ public @interface Description {
 
     /** Paragraphs of help. Lists of commands show the first one. */
     String[] text();
+
+    /**
+     * The oldest release that understands what it changes. It is refused while a mailbox node of an
+     * earlier one runs. See {@link Operation#needs}.
+     */
+    Release needs() default Release.V0_1;
 
     /** Whether it changes nothing. Then it is a GET, and read-only administrators may call it. */
     boolean reads() default false;

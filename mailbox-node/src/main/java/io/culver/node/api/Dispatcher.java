@@ -2,20 +2,26 @@ package io.culver.node.api;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.mailbox.peer.Peers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Runs each operation on its topic. It checks no rights. Thread-safe. */
+/**
+ * Runs each operation on its topic. It refuses what an earlier node would misread, but checks no
+ * rights. Thread-safe.
+ */
 public final class Dispatcher {
     private final Accounts accounts;
     private final AccountDirectory directory;
+    private final Peers peers;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
 
-    public Dispatcher(Accounts accounts, AccountDirectory directory) {
+    public Dispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
         this.accounts = accounts;
         this.directory = directory;
+        this.peers = peers;
     }
 
     public <T extends Topic> void add(Commands<T> commands, T topic) {
@@ -33,6 +39,7 @@ public final class Dispatcher {
 
     /** As {@link Operation#checkEarly}. */
     public <T extends Topic> void checkEarly(Operation<T, ?> operation, Caller caller) {
+        requireUpgraded(operation);
         operation.checkEarly(call(topicOf(operation), caller));
     }
 
@@ -44,8 +51,13 @@ public final class Dispatcher {
     /** Runs an operation. The histories of the accounts that it changes show the caller. */
     public <T extends Topic, R extends Record> R run(
             Operation<T, R> operation, Caller caller, Continuation task, Consumer<R> progress) {
+        requireUpgraded(operation);
         var call = new Call<>(topicOf(operation), caller, task, accounts, directory);
         return call.onBehalf(() -> operation.run(call, progress));
+    }
+
+    private void requireUpgraded(Operation<?, ?> operation) {
+        peers.require(operation.needs(), "'" + OperationType.of(operation).name() + "'");
     }
 
     @SuppressWarnings("unchecked") // add takes only the topic that its operations declare

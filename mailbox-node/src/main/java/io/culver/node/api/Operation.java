@@ -1,5 +1,6 @@
 package io.culver.node.api;
 
+import io.culver.model.Release;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -28,6 +29,11 @@ public interface Operation<T extends Topic, R extends Record> {
 
     /** Refuses before a task is queued, as far as that is cheap. {@link #run} checks again. */
     default void checkEarly(Call<T> on) {}
+
+    /** As {@link Description#needs}, for an operation in which that depends on the arguments. */
+    default Release needs() {
+        return OperationType.of(this).description().needs();
+    }
 
     /** Whether this call is long work. An operation whose previews are quick overrides it. */
     default boolean isTask() {

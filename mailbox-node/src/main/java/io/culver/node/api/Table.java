@@ -5,6 +5,7 @@ import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.codec.ChecksummedFrame;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/** Records as JSON in a section of the {@link Registry}. Their fields are a stored format. */
+/**
+ * Records as JSON in a section of the {@link Registry}. Their fields are a stored format. Reading
+ * or changing a damaged row fails with {@code CORRUPTION}.
+ */
 public final class Table<T extends Record> {
+    private static final Logger log = LoggerFactory.getLogger(Table.class);
+
     /** Of a change that others keep overtaking. */
     private static final int ATTEMPTS = 100;
 
@@ -51,11 +59,21 @@ public final class Table<T extends Record> {
         return registry.find(section, name).map(this::read);
     }
 
-    /** As {@link Registry#list}. */
+    /** As {@link Registry#list}. Leaves out damaged rows, so that the others can be used. */
     public List<Map.Entry<String, T>> list(String after, int limit) {
-        return registry.list(section, after, limit).stream()
-                .map(it -> Map.entry(it.name(), read(it)))
-                .toList();
+        List<Map.Entry<String, T>> sound = new ArrayList<>();
+        String last = after;
+        boolean hasMore = true;
+        while (hasMore && sound.size() < limit) {
+            int wanted = limit - sound.size();
+            List<Registry.Row> rows = registry.list(section, last, wanted);
+            for (Registry.Row row : rows) {
+                readIfSound(row).ifPresent(it -> sound.add(Map.entry(row.name(), it)));
+                last = row.name();
+            }
+            hasMore = rows.size() == wanted;
+        }
+        return sound;
     }
 
     /** All rows, of a section that is bounded. */
@@ -74,9 +92,22 @@ public final class Table<T extends Record> {
         return registry.add(new Registry.Row(section, name, write(name, value)));
     }
 
-    /** Succeeds if there is no such row. */
+    /** Returns whether there was a damaged row. */
+    public boolean deleteIfDamaged(String name) {
+        return registry.find(section, name)
+                .filter(it -> readIfSound(it).isEmpty())
+                .map(registry::delete)
+                .orElse(false);
+    }
+
+    /** Succeeds if there is no such row, and if it is damaged. */
     public void delete(String name) {
-        var _ = update(name, _ -> Optional.empty());
+        for (int i = 0; i < ATTEMPTS; i++) {
+            if (registry.find(section, name).map(registry::delete).orElse(true)) {
+                return;
+            }
+        }
+        throw overtaken();
     }
 
     /**
@@ -93,7 +124,11 @@ public final class Table<T extends Record> {
                 return after;
             }
         }
-        throw new MailException(MailError.UNAVAILABLE, "too many changes at once: try again");
+        throw overtaken();
+    }
+
+    private static MailException overtaken() {
+        return new MailException(MailError.UNAVAILABLE, "too many changes at once: try again");
     }
 
     private boolean store(String name, Optional<Registry.Row> row, Optional<T> next) {
@@ -106,12 +141,48 @@ public final class Table<T extends Record> {
     }
 
     private T read(Registry.Row row) {
-        return RecordJson.readResult(
-                type, new String(secrets.open(row).toArray(), StandardCharsets.UTF_8));
+        return readIfSound(row)
+                .orElseThrow(() ->
+                        new MailException(
+                                MailError.CORRUPTION,
+                                "a stored record is damaged: the log of the mailbox node names it"));
+    }
+
+    private Optional<T> readIfSound(Registry.Row row) {
+        String json = new String(secrets.open(row).toArray(), StandardCharsets.UTF_8);
+        Optional<T> value =
+                Optional.of(json)
+                        .filter(it -> ChecksummedJson.isSound(it, section, row.name()))
+                        .flatMap(this::parse);
+        if (value.isEmpty()) {
+            log.atWarn()
+                    .addKeyValue("section", section)
+                    .addKeyValue("row", row.name())
+                    .log("Stored record is damaged");
+        }
+        return value;
+    }
+
+    /**
+     * A row with the right checksum that cannot be read is of a later version, and must not be
+     * deleted as damaged.
+     */
+    private Optional<T> parse(String json) {
+        try {
+            return Optional.of(RecordJson.readResult(type, json));
+        } catch (MailException _) {
+            if (ChecksummedJson.hasChecksum(json)) {
+                throw ChecksummedFrame.newer();
+            }
+            return Optional.empty();
+        }
     }
 
     private Octets write(String name, T value) {
-        Octets json = Octets.wrap(RecordJson.write(value).getBytes(StandardCharsets.UTF_8));
+        Octets json =
+                Octets.wrap(
+                        ChecksummedJson.seal(RecordJson.write(value), section, name)
+                                .getBytes(StandardCharsets.UTF_8));
         return hasSecret.test(value) ? secrets.seal(section, name, json) : json;
     }
 }

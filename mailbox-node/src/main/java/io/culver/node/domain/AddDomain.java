@@ -2,6 +2,7 @@ package io.culver.node.domain;
 
 import io.culver.accounts.domain.DomainSettings;
 import io.culver.model.DomainName;
+import io.culver.model.Release;
 import io.culver.node.account.QuotaAmount;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -18,6 +19,7 @@ import java.util.Optional;
 @Description(
         name = "domain add",
         right = Right.SYSTEM,
+        needs = Release.V0_3,
         takesLong = true,
         text = {
             "Adds a domain, with a standard quota for its accounts and limits for all of them.",

@@ -3,6 +3,7 @@ package io.culver.node.domain;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.account.QuotaAmount;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -19,6 +20,7 @@ import java.util.Optional;
 @Description(
         name = "domain set",
         right = Right.ACCOUNTS,
+        needs = Release.V0_3,
         text = {
             "Changes the name shown, the standard quota or the limits of a domain, and shows it.",
             "What is not given stays as it is. A change is refused if the domain's accounts would exceed its limits."

@@ -1,6 +1,7 @@
 package io.culver.node.event;
 
 import io.culver.model.DomainName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -21,6 +22,7 @@ import java.util.Set;
 @Description(
         name = "receiver add",
         right = Right.CONTENT,
+        needs = Release.V0_3,
         takesLong = true,
         text = {
             "Adds a program that gets events: by signed calls to its address, or else by event follow.",

@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -59,6 +60,11 @@ public record ChangeExpiry(
         private String text() {
             return new ExpiryPeriod(days.orElse(0)) + (own ? "" : " (default)");
         }
+    }
+
+    @Override
+    public Release needs() {
+        return trash.isPresent() || junk.isPresent() ? Release.V0_3 : Release.V0_1;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Network;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
 import io.culver.node.access.AccessTrail;
@@ -71,6 +72,11 @@ public record AddAppPassword(
                 terms.access() == AppPassword.Access.NO_SEND,
                 terms.access() == AppPassword.Access.SEND_ONLY,
                 presentPassword);
+    }
+
+    @Override
+    public Release needs() {
+        return noSend || sendOnly ? Release.V0_3 : Release.V0_2;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.culver.node.login;
 import io.culver.accounts.credential.OneTimeCode;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -17,6 +18,7 @@ import io.culver.node.api.TextForms;
 @Description(
         name = "second-factor begin",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Prints a new seed for one-time codes, and its URI for an authenticator app.",

@@ -4,6 +4,7 @@ import io.culver.accounts.credential.OneTimeCode;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
@@ -20,6 +21,7 @@ import java.util.Optional;
 @Description(
         name = "second-factor confirm",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Turns one-time codes on, if the authenticator app makes the right one.",

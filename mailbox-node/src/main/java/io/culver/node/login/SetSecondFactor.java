@@ -6,6 +6,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.access.AccessTrail;
 import io.culver.node.account.Switch;
@@ -23,6 +24,7 @@ import java.util.Optional;
 @Description(
         name = "account second-factor",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         text = {
             "Sets whether the account's password alone is enough to log in.",
             "If it is not, mail programs need app passwords or access tokens."

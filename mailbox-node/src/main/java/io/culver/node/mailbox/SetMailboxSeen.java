@@ -3,6 +3,7 @@ package io.culver.node.mailbox;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -15,6 +16,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "mailbox seen",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Sets whether each user of shared mailboxes sees what they have read themselves,",

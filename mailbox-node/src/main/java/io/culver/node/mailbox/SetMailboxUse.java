@@ -3,6 +3,7 @@ package io.culver.node.mailbox;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
+import io.culver.model.Release;
 import io.culver.model.SpecialUse;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -19,6 +20,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "mailbox use",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         users = true,
         text =
                 "Makes a mailbox the one for sent mail, drafts or the like. The mailbox that"

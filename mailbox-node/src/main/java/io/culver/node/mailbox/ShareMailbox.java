@@ -10,6 +10,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Release;
 import io.culver.model.RightsChange;
 import io.culver.model.Secret;
 import io.culver.node.access.OwnPassword;
@@ -29,6 +30,7 @@ import java.util.Optional;
 @Description(
         name = "mailbox share",
         right = Right.ACCOUNTS,
+        needs = Release.V0_2,
         users = true,
         text = "Lets another user, a group or everybody use mailboxes.")
 public record ShareMailbox(

@@ -2,7 +2,6 @@ package io.culver.node.objects;
 
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.TextSearch;
@@ -67,7 +66,11 @@ public record NodeMoverPorts(
 
     @Override
     public void requireReadersEverywhere() {
-        Optional<String> node = peers.without(Capability.BUCKET).map(Peers.Node::name);
+        Optional<String> node =
+                peers.others().stream()
+                        .filter(it -> !it.readsBucket())
+                        .findFirst()
+                        .map(Peers.Node::name);
         if (node.isPresent()) {
             throw new MailException(
                     MailError.UNAVAILABLE,

@@ -1,6 +1,7 @@
 package io.culver.node.past;
 
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -14,6 +15,7 @@ import java.util.Optional;
 @Description(
         name = "account consent give",
         right = Right.MAIL,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Lets administrators see senders and subjects for a day. A consent that lasts is not prolonged.",

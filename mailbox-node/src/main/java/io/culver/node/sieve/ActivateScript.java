@@ -1,6 +1,7 @@
 package io.culver.node.sieve;
 
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.node.access.OwnPassword;
@@ -17,6 +18,7 @@ import java.util.Optional;
 @Description(
         name = "sieve activate",
         right = Right.CONTENT,
+        needs = Release.V0_2,
         users = true,
         text = "Filters arriving mail by this script, and by no other.")
 public record ActivateScript(

@@ -4,6 +4,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
@@ -26,6 +27,7 @@ import java.util.Optional;
 @Description(
         name = "filter add",
         right = Right.CONTENT,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Adds a rule behind the others, and prints its id.",

@@ -1,5 +1,6 @@
 package io.culver.node.sieve;
 
+import io.culver.model.Release;
 import io.culver.model.sieve.GlobalScripts.Place;
 import io.culver.model.sieve.ScriptText;
 import io.culver.node.api.Argument;
@@ -14,6 +15,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "sieve put-global",
         right = Right.SYSTEM,
+        needs = Release.V0_3,
         text = {
             "Adds or replaces a script for all users.",
             "All nodes use it within five seconds."

@@ -1,6 +1,7 @@
 package io.culver.node.sieve;
 
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.sieve.ScriptName;
 import io.culver.model.sieve.ScriptText;
@@ -18,6 +19,7 @@ import java.util.Optional;
 @Description(
         name = "sieve put",
         right = Right.CONTENT,
+        needs = Release.V0_2,
         users = true,
         text = "Adds or replaces a script.")
 public record PutScript(

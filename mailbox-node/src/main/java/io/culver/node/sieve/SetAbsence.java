@@ -3,6 +3,7 @@ package io.culver.node.sieve;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
+import io.culver.model.Release;
 import io.culver.node.account.Switch;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -23,6 +24,7 @@ import java.util.stream.Stream;
 @Description(
         name = "absence set",
         right = Right.CONTENT,
+        needs = Release.V0_2,
         users = true,
         text = {
             "Switches the absence note on or off. Each sender gets it once in seven days.",

@@ -67,6 +67,10 @@ final class TaskRows {
                         row -> row.map(it -> it.state().hasEnded() ? it : change.apply(it)));
     }
 
+    void deleteIfDamaged(long number) {
+        var _ = table(section(number)).deleteIfDamaged(name(number));
+    }
+
     void delete(long number) {
         table(section(number)).delete(name(number));
     }

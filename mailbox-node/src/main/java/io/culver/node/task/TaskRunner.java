@@ -153,6 +153,7 @@ final class TaskRunner implements AutoCloseable {
 
     private void claim(TaskQueue.Entry seen) {
         long number = seen.number();
+        rows.deleteIfDamaged(number); // the task then fails, instead of holding up the queue
         Optional<TaskRow> found = rows.find(number);
         if (found.isEmpty()) {
             dropIfAbandoned(seen);
@@ -209,7 +210,8 @@ final class TaskRunner implements AutoCloseable {
                         false);
         var failure =
                 TaskRow.Failure.of(
-                        MailError.UNAVAILABLE, "its node stopped while it was being started");
+                        MailError.UNAVAILABLE,
+                        "its node stopped while it was being started, or its record was damaged");
         if (rows.addIfAbsent(
                         ends.ended(
                                 TaskRow.waiting(entry.number(), work),

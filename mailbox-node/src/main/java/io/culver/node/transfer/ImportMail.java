@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -158,6 +159,11 @@ public record ImportMail(
                 none,
                 false,
                 false);
+    }
+
+    @Override
+    public Release needs() {
+        return keepUids ? Release.V0_3 : Release.V0_1;
     }
 
     @Override

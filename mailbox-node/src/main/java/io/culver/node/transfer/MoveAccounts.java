@@ -4,6 +4,7 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -35,6 +36,7 @@ import java.util.regex.Pattern;
 @Description(
         name = "account move",
         right = Right.SYSTEM,
+        needs = Release.V0_2,
         task = true,
         text = {
             "Moves accounts with everything they have to another running Culver.",

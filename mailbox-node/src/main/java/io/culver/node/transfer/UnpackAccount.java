@@ -3,6 +3,7 @@ package io.culver.node.transfer;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 @Description(
         name = "account unpack",
         right = Right.SYSTEM,
+        needs = Release.V0_4,
         task = true,
         text = {
             "Restores an account from a file that pack has written, here or elsewhere.",

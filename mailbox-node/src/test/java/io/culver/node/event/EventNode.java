@@ -101,7 +101,9 @@ final class EventNode implements AutoCloseable {
                         TracerProvider.noop().get("test"));
         topic = EventTopic.of(service, outside);
         access = AccessTopic.of(service, topic.receivers(), _ -> false, ThrottleLimits.STANDARD);
-        dispatcher = new Dispatcher(accounts(), service.accounts().store().directory());
+        dispatcher =
+                new Dispatcher(
+                        accounts(), service.accounts().store().directory(), service.node().peers());
         dispatcher.add(EventTopic.COMMANDS, topic);
         dispatcher.add(AccessTopic.COMMANDS, access);
         topic.start();

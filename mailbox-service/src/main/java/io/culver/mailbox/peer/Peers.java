@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Release;
 import io.culver.model.Version;
 import io.culver.proto.dialogue.DialogueRules;
 import java.util.List;
@@ -68,9 +69,14 @@ public interface Peers {
     /**
      * What another node has reported of itself.
      *
+     * @param release absent if it does not answer
      * @param version absent before 0.4, and if it does not answer
      */
-    record Node(String name, boolean answers, Optional<Version> version, boolean readsBucket) {}
+    record Node(
+            String name,
+            Optional<Release> release,
+            Optional<Version> version,
+            boolean readsBucket) {}
 
     /** The name by which the others know this node, if that is known. */
     default Optional<String> ownName() {
@@ -82,35 +88,43 @@ public interface Peers {
         return List.of();
     }
 
-    /** A ready node that is not known to have the capability. May call other nodes. */
-    default Optional<Node> without(Capability capability) {
-        return others().stream().filter(it -> !capability.isOf(it)).findFirst();
+    /**
+     * A ready node that runs a release before this one. May call other nodes.
+     *
+     * <p>A node that does not answer counts as one of the previous release. So it holds up only
+     * what is new in the latest release, and no everyday command.
+     */
+    default Optional<Node> before(Release needed) {
+        return needed == Release.V0_1
+                ? Optional.empty()
+                : others().stream()
+                        .filter(node ->
+                                node.release()
+                                        .map(it -> it.isBefore(needed))
+                                        .orElse(needed == Release.latest()))
+                        .findFirst();
     }
 
     /**
-     * Fails with {@code CANNOT} while an earlier node lacks the capability, and with {@code
-     * UNAVAILABLE} while one does not answer.
+     * Fails while there is a node {@link #before} this release: with {@code CANNOT}, or with {@code
+     * UNAVAILABLE} if that node does not answer.
      *
-     * @param use what needs it, as the subject of a sentence
+     * @param use what needs the release, as the subject of a sentence
      */
-    default void require(Capability capability, String use) {
-        without(capability)
-                .ifPresent(it -> {
-                    throw it.answers()
-                            ? new MailException(
-                                    MailError.CANNOT,
-                                    "%s must wait until mailbox node %s is upgraded: it runs %s"
-                                            .formatted(
-                                                    use,
-                                                    it.name(),
-                                                    it.version()
-                                                            .map(Version::number)
-                                                            .orElse("a version before 0.4")))
-                            : new MailException(
-                                    MailError.UNAVAILABLE,
-                                    "%s must wait until mailbox node %s reports its version"
-                                            .formatted(use, it.name()));
-                });
+    default void require(Release needed, String use) {
+        Optional<Node> earlier = before(needed);
+        if (earlier.isPresent()) {
+            String text = use + " must wait until mailbox node " + earlier.get().name();
+            Release release =
+                    earlier.get()
+                            .release()
+                            .orElseThrow(() ->
+                                    new MailException(
+                                            MailError.UNAVAILABLE, text + " reports its version"));
+            throw new MailException(
+                    MailError.CANNOT,
+                    text + " is upgraded: it runs " + release + ", and " + needed + " is needed");
+        }
     }
 
     /** Keeps adding the other nodes' rules for dialogues to these; returns what ends that. */

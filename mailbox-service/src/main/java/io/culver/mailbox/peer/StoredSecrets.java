@@ -4,6 +4,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.model.Release;
 import io.culver.storage.codec.SealingKeys;
 import java.nio.charset.StandardCharsets;
 
@@ -13,7 +14,7 @@ public record StoredSecrets(SealingKeys keys, Peers peers) {
 
     /** Returns the value as it is without keys, and while a node could not open it. */
     public Octets seal(String section, String name, Octets value) {
-        return keys.isEmpty() || peers.without(Capability.SEALED_SECRETS).isPresent()
+        return keys.isEmpty() || peers.before(Release.V0_4).isPresent()
                 ? value
                 : keys.seal(value, place(section, name));
     }

@@ -5,7 +5,6 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.UidlPages;
@@ -13,6 +12,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.OpId;
+import io.culver.model.Release;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
@@ -41,7 +41,7 @@ public final class AccountLives {
 
     /** Fails as {@link Peers#require}. */
     public void requireKnownEverywhere(String use) {
-        peers.require(Capability.LIVES, use);
+        peers.require(Release.V0_4, use);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class AccountLives {
     private boolean tryToBeginInUse(AccountId account) {
         boolean hasBegun =
                 owners.owner(account).current().lives().later().size() < LifeLimits.LIVES
-                        && peers.without(Capability.LIVES).isEmpty()
+                        && peers.before(Release.V0_4).isEmpty()
                         && tryToBegin(account, Optional.empty()).isPresent();
         if (hasBegun) {
             var _ = owners.owner(account).current(); // notifies its sessions

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.peer.Capability;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.model.AccountId;
@@ -143,7 +142,7 @@ class PeerSweepersTest {
 
     private Optional<String> withoutBucket(Set<String> ready) {
         return sweepers.others(ready, Set.of("a")).stream()
-                .filter(it -> !Capability.BUCKET.isOf(it))
+                .filter(it -> !it.readsBucket())
                 .map(Peers.Node::name)
                 .findFirst();
     }

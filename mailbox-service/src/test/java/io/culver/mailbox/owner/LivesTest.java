@@ -27,6 +27,7 @@ import io.culver.model.MailboxDelta;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.ModSeq;
+import io.culver.model.Release;
 import io.culver.model.ThreadId;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
@@ -198,7 +199,7 @@ class LivesTest {
         assertEquals(Lives.FIRST, owner().current().lives());
         assertTrue(owner().current().counters().lastUidValidity() > validity);
         assertEquals(
-                "Unpacking must wait until mailbox node b:7100 is upgraded: it runs a version before 0.4",
+                "Unpacking must wait until mailbox node b:7100 is upgraded: it runs 0.3, and 0.4 is needed",
                 assertThrows(MailException.class, () -> beside.requireKnownEverywhere("Unpacking"))
                         .getMessage());
     }
@@ -228,7 +229,7 @@ class LivesTest {
     private static final class BesideEarlierNode implements Peers {
         @Override
         public List<Node> others() {
-            return List.of(new Node("b:7100", true, Optional.empty(), false));
+            return List.of(new Node("b:7100", Optional.of(Release.V0_3), Optional.empty(), false));
         }
 
         @Override

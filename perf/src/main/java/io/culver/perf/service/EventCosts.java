@@ -79,7 +79,10 @@ final class EventCosts {
         MailboxService core = node.core();
         var topic = EventTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
         call =
-                new Dispatcher(core.accounts().accounts(), core.accounts().store().directory())
+                new Dispatcher(
+                                core.accounts().accounts(),
+                                core.accounts().store().directory(),
+                                core.node().peers())
                         .call(topic, Caller.OPERATOR);
         topic.start();
         topic.rounds().forEach(core.node().rounds()::start);

@@ -153,7 +153,11 @@ class VersionsIT {
         }
         try (var _ = CulverProcess.start(serve)) {
             assertEquals(List.of("ada"), runEarlier(data, "account", "list"));
+            runEarlier(data, "administrator", "add", "boss");
             assertTrue(runEarlier(data, "cluster", "status").contains("store embedded: responds"));
+        } // The earlier server skips the checksums of stored records.
+        try (var _ = startEarlier(serve)) {
+            assertTrue(runEarlier(data, "administrator", "list").getFirst().contains("boss"));
         }
     }
 

@@ -1,0 +1,42 @@
+package io.culver.model;
+
+import java.util.stream.Stream;
+
+/**
+ * The releases of Culver, oldest first. What a release introduces must wait until no mailbox node
+ * of an earlier one runs.
+ */
+public enum Release {
+    V0_1(0, 1),
+    V0_2(0, 2),
+    V0_3(0, 3),
+    V0_4(0, 4);
+
+    private final int major;
+    private final int minor;
+
+    Release(int major, int minor) {
+        this.major = major;
+        this.minor = minor;
+    }
+
+    public static Release latest() {
+        return values()[values().length - 1];
+    }
+
+    /** The latest known release that a version includes. */
+    public static Release of(Version version) {
+        return Stream.of(values())
+                .filter(it -> !version.isBefore(it.major, it.minor))
+                .reduce(V0_1, (_, later) -> later);
+    }
+
+    public boolean isBefore(Release other) {
+        return compareTo(other) < 0;
+    }
+
+    @Override
+    public String toString() {
+        return major + "." + minor;
+    }
+}
