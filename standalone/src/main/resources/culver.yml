@@ -1,289 +1,339 @@
 # All configuration keys with their default values. A file for --config needs only the keys that it
 # changes. Unknown keys are refused at the start.
 culver:
-  # Which part of Culver this process runs: all, frontend-imap, frontend-http, lmtp, mailbox or search.
+  # Which part of Culver this process runs: `all`, `frontend-imap`, `frontend-http`, `lmtp`, `mailbox` or
+  # `search`.
   role: all
-  # Where mail is stored: embedded (RocksDB in the data directory, for a single process), cassandra,
-  # or memory (lost when the process ends).
+  # Where mail is stored: `embedded` (RocksDB in the data directory, for a single process), `cassandra`, or
+  # `memory` (lost when the process ends).
   store: embedded
   # The directory for the embedded store, search indexes and the administration token.
   data: data
-  # Whether the process warms up for a few seconds: one with a single role before it is ready, one with
-  # all roles afterwards. Otherwise its first requests are slow.
+  # Whether the process serves test messages to itself for a few seconds, so that its first real requests are
+  # not slow. A process with one role does this before it is ready, a process with all roles afterwards. See
+  # docs/operating/running.md#starting.
   warm-up: true
 
   imap:
     # The address to listen on.
     address: 127.0.0.1
-    # IMAP with STARTTLS. 0 picks a free port.
+    # The port for IMAP with STARTTLS. 0 picks a free port.
     port: 1143
-    # IMAP over TLS. 0 picks a free port.
+    # The port for IMAP over TLS. 0 picks a free port.
     tls-port: 1993
-    # The certificate chain and its private key, both in PEM. They are required, because nobody can log
-    # in without TLS. The LMTP server uses them, too.
+    # PEM files with the certificate chain and its private key. Both are required, because nobody can log in
+    # without TLS. The LMTP server uses them, too.
     certificate: ""
     key: ""
-    # A directory with certificates for other server names (SNI): NAME.crt with NAME.key, or fullchain.pem
-    # with privkey.pem, in it or in its subdirectories. Changed files are loaded within seconds.
+    # A directory with certificates for other server names (SNI). Culver looks there and in subdirectories for
+    # `NAME.crt` with `NAME.key`, and for `fullchain.pem` with `privkey.pem`. Changed files are loaded within
+    # seconds. See docs/operating/running.md#certificates.
     certificates: ""
-    # Lets clients log in without TLS. Only for loopback addresses.
+    # Lets clients log in without TLS. Culver rejects this setting unless it listens on a loopback address.
     insecure-plaintext-login: false
-    # Whether to announce LITERAL+. Clients then upload messages without waiting for permission, which
-    # saves a round trip, but they also send messages that are refused. false announces LITERAL-.
+    # Whether to announce LITERAL+. Clients then upload messages without waiting for permission, which saves a
+    # round trip, but they also send messages that are refused. `false` announces LITERAL-. See
+    # docs/reference/configuration.md#large-messages.
     literal-plus: true
     # Whether to offer UNAUTHENTICATE, for programs that use one connection for many users. Turn it off
     # behind a proxy that checks only the first login.
     unauthenticate: true
     # Whether to announce I18NLEVEL=1. Searches then ignore only the case of letters: STRASSE does not find
-    # Straße. They also take longer, as each message that the index finds is read.
+    # Straße. They also take longer, as each message that the index finds is read. See
+    # docs/reference/configuration.md#i18nlevel.
     i18nlevel: false
-    # Networks of load balancers that send the PROXY protocol, version 1 or 2. Each connection from them
-    # must begin with its header, and all limits apply to the client's address in it. Comma-separated,
-    # such as 10.1.0.5, 10.2.0.0/24. Any host in these networks can claim any address.
+    # Networks of load balancers that send the PROXY protocol, version 1 or 2. Comma-separated, such as
+    # `10.1.0.5, 10.2.0.0/24`. Each connection from these networks must begin with a PROXY header, and all
+    # limits apply to the client address in that header. Any host in these networks can claim any address. See
+    # docs/operating/running.md#load-balancers.
     proxy-protocol-from: ""
     # When the process stops, it closes this many connections a second, so that the clients do not all
     # log in again at the same time.
     drain-per-second: 50
-    # If that would take longer than this, it closes them faster. In a cluster, allow a front end's
-    # connections divided by the rate: 200 for 10,000.
+    # The longest time that a stopping process takes to close its connections. If `drain-per-second` would take
+    # longer, the process closes them faster. In a cluster, set this to a front end's connections divided by
+    # that rate: 200 for 10,000 connections.
     drain-seconds: 10
 
   http:
-    # Whether a process with all roles serves the HTTP API and the console. The role frontend-http always does.
+    # Whether a process with all roles serves the HTTP API and the console. The role `frontend-http` always does.
     enabled: false
-    # The address to listen on. Empty: that of IMAP.
+    # The address to listen on. If empty, `culver.imap.address` is used.
     address: ""
     # One port for TLS and, from loopback only, for plain HTTP. 0 picks a free port.
     port: 1443
-    # A certificate chain and its private key, in PEM. Empty: those of IMAP.
+    # PEM files with a certificate chain and its private key. If empty, the certificates of IMAP are used.
     certificate: ""
     key: ""
-    # Networks of reverse proxies, comma-separated. Their headers X-Forwarded-For and X-Forwarded-Proto are
-    # believed, so they may end TLS themselves.
+    # Networks of reverse proxies, comma-separated. Culver trusts their headers X-Forwarded-For and
+    # X-Forwarded-Proto, so these proxies may terminate TLS. See docs/integrating/http.md#behind-a-proxy.
     trusted-proxies: ""
-    # The calls of one token at one front end. Further ones get the status 429.
+    # How many requests a second one front end accepts with one token. Further requests get the status 429.
     calls-per-second: 100
-    # For mailbox nodes: private networks, comma-separated, in which callers may name receivers of events
-    # and servers to import from. Loopback is one, too.
+    # Private networks in which HTTP callers may name a receiver of events or a server to import from,
+    # comma-separated. Loopback counts as a private network. Set this key on the mailbox nodes.
     private-targets: ""
 
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,
     # logins and limits.
     enabled: false
-    # POP3 with STLS, and over TLS. 0 picks a free port.
+    # The ports for POP3 with STLS and for POP3 over TLS. 0 picks a free port.
     port: 1110
     tls-port: 1995
-    # The form of UIDLs: %u is the UID, %v the UIDVALIDITY, %08Xu eight hexadecimal digits. This is Dovecot's;
-    # that of Cyrus is "%v.%u". If it changes, programs load all mail again.
+    # The format of UIDLs: `%u` is the UID, `%v` the UIDVALIDITY, and `%08Xu` the UID in eight hexadecimal
+    # digits. Quote the value in YAML. The default is Dovecot's format; Cyrus uses `%v.%u`. If the format
+    # changes, clients download all mail again. See docs/reference/pop3.md#uidls.
     uidl-format: "%08Xu%08Xv"
-    # A keyword, such as $POP3Deleted, that DELE sets instead of deleting. POP3 shows no mail that has it.
+    # A keyword, such as `$POP3Deleted`, that DELE sets instead of deleting the message. POP3 hides messages
+    # with this keyword.
     hide-keyword: ""
-    # Whether mail that a program has loaded is marked as read when it quits.
+    # Whether the messages that a client has downloaded are marked as read when the client quits.
     mark-seen: false
 
   # How mail programs and Sieve scripts name mailboxes. Give all front ends and LMTP servers the same values.
-  # An account can have its own separator, prefix and utf8: see the command "account names".
+  # An account can have its own `separator`, `prefix` and `utf8`: see `./culver account names`.
   names:
-    # Between the levels of a name: "/" or ".".
+    # The character between the levels of a mailbox name: `/` or `.`. See docs/moving-in/mailbox-names.md.
     separator: "/"
-    # Before all of a user's mailboxes but INBOX: empty, or one level with the separator, such as "INBOX.".
+    # A prefix for the names of all of a user's mailboxes except INBOX. It is empty, or one level with the
+    # separator, such as `INBOX.`.
     prefix: ""
-    # Whether to offer UTF8=ACCEPT and IMAP4rev2. After a move from a server without them, Thunderbird would
-    # load all folders anew whose names are not ASCII.
+    # Whether to offer UTF8=ACCEPT and IMAP4rev2. Turn it off after a move from a server that offered neither.
+    # Otherwise Thunderbird downloads each folder again whose name is not ASCII. See
+    # docs/moving-in/mailbox-names.md#utf-8.
     utf8: true
-    # The level above the mailboxes of other users. Cyrus calls it "user".
+    # The name under which the mailboxes of other users appear. Cyrus calls it `user`. See
+    # docs/moving-in/mailbox-names.md#mailboxes-of-others.
     other-users: Other Users
-    # The level above the mailboxes of accounts that belong to nobody.
+    # The name under which the mailboxes of accounts without a user appear.
     shared: Shared
-    # Whether another user's INBOX is a level below their name. With false it is that name, as in Cyrus.
+    # Whether another user's INBOX appears as `Other Users/ada/INBOX`. With `false` it appears as
+    # `Other Users/ada`, as in Cyrus.
     explicit-inbox: true
 
   lmtp:
-    # Whether a process with all roles takes mail from an MTA, such as Postfix. The role lmtp always does.
+    # Whether a process with all roles takes mail from an MTA, such as Postfix. The role `lmtp` always does.
     enabled: false
-    # The address and port to listen on. Whoever reaches them can send mail to all users. 0 picks a free port.
+    # The address and port for LMTP. Any program that reaches the port can send mail to all users. 0 picks a
+    # free port.
     address: 127.0.0.1
     port: 1024
-    # A Unix socket on which to listen, too, such as /run/culver/lmtp. Whoever may enter its directory can
-    # connect. Empty: none.
+    # A Unix socket on which to listen in addition to the port, such as `/run/culver/lmtp`. Every system user
+    # who may enter the socket's directory can connect.
     socket: ""
-    # Networks of load balancers that send the PROXY protocol, as culver.imap.proxy-protocol-from.
+    # Networks of load balancers that send the PROXY protocol. It works like `culver.imap.proxy-protocol-from`.
     proxy-protocol-from: ""
-    # Networks of proxies that may report, by the command XCLIENT, for which client they deliver. Comma-separated.
+    # Networks of proxies that may report, by the command XCLIENT, for which client they deliver.
+    # Comma-separated. See docs/integrating/delivery.md#tls-and-proxies.
     xclient-from: ""
-    # The MTA that sends what users' Sieve scripts redirect or reply, as host:port, such as 127.0.0.1:25.
-    # Empty: such mail is not sent, and redirected messages stay in INBOX.
+    # The MTA that sends the redirects and replies of users' Sieve scripts, as `host:port`, such as
+    # `127.0.0.1:25`. If empty, such mail is not sent, and redirected messages stay in INBOX. See
+    # docs/integrating/sieve.md.
     relay: ""
     # Whether mail to a full account is returned to its sender. Otherwise the MTA keeps it and tries again.
     reject-over-quota: false
 
-  # Checks the logins of users who send mail through an MTA, by Dovecot's authentication protocol. For the
-  # roles all and lmtp.
+  # Culver can check the logins of users who send mail through an MTA. It speaks Dovecot's authentication
+  # protocol. For the roles `all` and `lmtp`.
   auth:
-    # Whether to listen on the port.
+    # Whether to listen on the port. See docs/operating/logins.md#logins-at-the-mta.
     enabled: false
-    # The protocol has no TLS, and whoever reaches the port can try passwords without delay. 0 picks a free
-    # port.
+    # The address and port to listen on. The protocol has no TLS, and any program that reaches the port can try
+    # passwords without delay. 0 picks a free port.
     address: 127.0.0.1
     port: 1026
-    # A Unix socket on which to listen, with or without the port, such as /run/culver/auth. Whoever may enter
-    # its directory can connect. Empty: none.
+    # A Unix socket on which to listen, with or without the port, such as `/run/culver/auth`. Every system user
+    # who may enter the socket's directory can connect.
     socket: ""
 
-  # Tells Postfix which addresses exist, who may send as them, and whether their mailboxes are full, by its
-  # socketmap and policy protocols. For the roles all and lmtp; the keys are like those above.
+  # Culver can answer three lookups of Postfix: which addresses exist, who may send from an address, and whether
+  # an account is full. It speaks the socketmap and policy protocols. For the roles `all` and `lmtp`.
   lookup:
+    # Whether to listen on the port. See docs/integrating/postfix.md#lookups.
     enabled: false
+    # The address and port to listen on. There is no TLS, and any program that reaches the port can find out
+    # which users exist. 0 picks a free port.
     address: 127.0.0.1
     port: 1027
+    # A Unix socket on which to listen, with or without the port.
     socket: ""
 
+  # Mail filters. Front ends read `enabled` and `port`. The other keys are read where the role `lmtp` runs.
   sieve:
     # Whether front ends serve ManageSieve, by which mail programs manage users' mail filters. They listen on
     # the address of IMAP, and take the same certificates and logins.
     enabled: false
-    # 0 picks a free port.
+    # The port for ManageSieve. 0 picks a free port.
     port: 4190
-    # The other keys of this group are read where the role lmtp runs.
-    # Scripts for all users, which run before and after their own: a file, or a directory whose *.sieve files run
-    # in the order of their names. They are read at the start. Empty: none.
+    # Scripts for all users, which run before and after each user's own script. Name a file, or a directory
+    # whose `*.sieve` files run in the order of their names. The scripts are read at the start. See
+    # docs/integrating/sieve.md#scripts-for-all-users.
     before: ""
     after: ""
-    # The envelope sender of redirected mail: sender (unchanged, which fails SPF checks), recipient (the address
-    # to which the message came), an address, or "<>".
+    # The envelope sender of redirected mail. `sender` keeps the original sender, which fails SPF checks.
+    # `recipient` uses the address to which the message came, which passes them. You can also give a fixed
+    # address, or `<>`. See docs/integrating/sieve.md#the-sender-of-forwarded-mail.
     redirect-sender: sender
-    # To how many addresses a script may send notifications about one message, at most actions.
+    # How many addresses a script may notify of one message, from 0 to the value of `actions`.
     notifications: 4
-    # What a script may do for one message: actions, redirects among them, and work. A script that needs more fails.
-    # Set redirects and actions in all roles: front ends announce them, and mailbox nodes check imported scripts.
+    # How many actions a script may take for one message, and how many of the actions may be redirects. A script
+    # that needs more fails. Set the same values in all roles, because front ends announce the limits and
+    # mailbox nodes check imported scripts.
     actions: 32
     redirects: 4
+    # How much work a script may do for one message, in millions of steps. A script that needs more fails.
     million-steps: 100
-    # How much of a body :matches and :regex compare; it takes six times that in memory. :contains reads all.
+    # How many MiB of a body `:matches` and `:regex` compare. The comparison takes six times as much memory.
+    # `:contains` always reads the whole body.
     body-mebibytes: 4
-    # The header field in which the spam filter reports, for spamtest, such as X-Spam-Status. Empty: none.
+    # The header field with the spam filter's result, such as `X-Spam-Status`. The Sieve test `spamtest` reads
+    # it. See docs/integrating/sieve.md#spam-and-viruses.
     spam-header: ""
-    # The score from which spamtest is 10, or 100 percent.
+    # The spam score at which `spamtest` reaches its highest value: 10, or 100 percent.
     spam-score-max: 10
-    # The header field in which the virus scanner reports, for virustest, such as X-Virus-Status. Empty: none.
+    # The header field with the virus scanner's result, such as `X-Virus-Status`. The Sieve test `virustest`
+    # reads it.
     virus-header: ""
 
   login:
-    # How clients may log in: SASL mechanisms, comma-separated, the same in front ends and mailbox nodes.
-    # Without PLAIN and LOGIN, clients cannot send passwords; IMAP's command LOGIN is then disabled, too.
-    # LOGIN, SCRAM-SHA-256 and SCRAM-SHA-256-PLUS are possible, too: see docs/operating/logins.md.
+    # The SASL mechanisms with which clients may log in, comma-separated, the same in front ends and mailbox
+    # nodes. LOGIN, SCRAM-SHA-256 and SCRAM-SHA-256-PLUS can be added. Without PLAIN and LOGIN, clients cannot
+    # send passwords, and IMAP's command LOGIN is disabled, too. See docs/operating/logins.md#mechanisms.
     mechanisms: PLAIN, EXTERNAL, OAUTHBEARER, XOAUTH2
-    # Separates two names in the login name of a client: with "*", ada*backup logs in with the password of
-    # backup and acts for ada. One of * % / | ! #; empty for none.
+    # Lets a client put two names into its login name. With the separator `*`, the name `ada*backup` logs in
+    # with the password of `backup` and acts for `ada`. The separator is one of `*%/|!#`. If empty, names are
+    # not split. See docs/operating/logins.md#acting-for-others.
     acting-separator: ""
     # A PEM file with the authorities that sign client certificates, and with their revocation lists, if they
-    # have some. Clients can then log in by certificate (EXTERNAL).
+    # have some. Clients can then log in by certificate (EXTERNAL). See
+    # docs/operating/logins.md#client-certificates.
     client-authority: ""
-    # The attribute of a certificate's subject that is the login name, such as CN or UID. Empty: the
-    # certificate's e-mail address is.
+    # The attribute of a client certificate's subject that holds the login name, such as CN or UID. If empty,
+    # the certificate's e-mail address is the login name.
     certificate-attribute: ""
 
   limits:
-    # The limits below do not apply to clients in these networks, such as monitoring, load tests and
-    # proxies with limits of their own. Comma-separated, such as 10.1.0.0/16, 2001:db8::/32; "" is none.
-    # Limits on lines, literals and time always apply.
+    # Networks whose clients are exempt from the limits from here to `guesses-per-address`, including the delays
+    # after wrong passwords. Use it for monitoring, load tests and proxies with limits of their own.
+    # Comma-separated, such as `10.1.0.0/16, 2001:db8::/32`; an empty value trusts nobody. Limits on lines,
+    # literals and time always apply.
     trusted-networks: 127.0.0.0/8, ::1
-    # New connections from one address (one /64 with IPv6). Further ones are closed at once.
+    # How many connections one address (one /64 with IPv6) may open in a minute. Further connections are closed
+    # at once. Each further user who logs in from the address raises the limit by
+    # `connections-per-user-and-address`.
     connections-per-minute: 120
     # Unauthenticated connections of all clients. If there are more, the oldest is closed.
     connections-before-login: 5000
     # Connections of one user to this front end: in total, and from one address (one /64 with IPv6).
     connections-per-user: 60
     connections-per-user-and-address: 20
-    # Commands of one user per second; further ones wait. After a pause, a user can send a burst.
+    # How many commands one user may send in a second. Further commands wait.
     commands-per-second: 100
+    # How many commands a user may send at once after a pause.
     command-burst: 1000
-    # Concurrent searches of one user. Others wait for up to 30 seconds, and are then refused.
+    # How many searches of one user run at the same time. A further search waits for up to 30 seconds, and then
+    # gets NO.
     searches-per-user: 2
-    # After two wrong passwords for a user from one address, the next attempt waits this long, then twice
-    # as long, up to the maximum. 30s at most, as clients must log in within a minute.
+    # After two wrong passwords for a user from one address, the next attempt waits this long. The delay doubles
+    # with each further wrong password. See docs/operating/logins.md#wrong-passwords.
     login-delay: 2s
+    # The longest delay of a login. A client that would have to wait longer gets NO. At most `30s`, because
+    # clients must log in within a minute.
     login-delay-max: 15s
-    # Wrong passwords a minute for one user, from all addresses that have tried more than five in a day.
-    # Addresses where the user has logged in before are exempt.
+    # How many wrong passwords a minute are allowed for one user, in total, from addresses that have tried more
+    # than five in a day. Addresses from which the user has logged in before are exempt.
     guesses-per-user: 1
-    # Wrong passwords a minute from one address (one /48 with IPv6), for users who have not logged in there
-    # before. Each further user who logs in from the address adds one.
+    # How many wrong passwords a minute are allowed from one address (one /48 with IPv6), for users who have not
+    # logged in from there before. Each further user who logs in from the address raises the limit by one.
     guesses-per-address: 20
     # The largest message that clients may upload, 1 to 1024 MiB; announced as APPENDLIMIT.
     message-mebibytes: 50
-    # MESSAGELIMIT: the most messages that one command processes. It takes those with the highest UIDs,
-    # and reports where it stopped. SAVELIMIT: the most messages that one APPEND or COPY adds. Set at
-    # most one of the two; 0 is no limit.
+    # The most messages that one command processes, announced as MESSAGELIMIT. The command takes the messages
+    # with the highest UIDs, and reports where it stopped. 0 is no limit.
     messages-per-command: 0
+    # The most messages that one APPEND or COPY adds, announced as SAVELIMIT. 0 is no limit. Do not set both
+    # this key and `messages-per-command`.
     messages-per-save: 0
 
   mailbox:
     # Where the mailbox service listens if it is a process of its own.
     address: 127.0.0.1
     port: 7143
-    # Where other processes find the mailbox nodes: host:port of each, comma-separated, or a gRPC target
-    # such as dns:///mailbox:7143 for all addresses of that name. Use exactly the same text in all
-    # processes, so that all of them choose the same node for an account.
+    # Where other processes find the mailbox nodes: host:port of each, comma-separated, or a gRPC target such as
+    # `dns:///mailbox:7143` for all addresses of that name. Use exactly the same text in all processes, so that
+    # all of them choose the same node for an account. See docs/operating/running.md#several-nodes.
     target: 127.0.0.1:7143
-    # Over how long a node that starts takes its share of the accounts from the others, at most; up to
-    # twice as long if they load slowly. 0s takes them at once.
+    # A node that starts takes its share of the accounts from the other nodes gradually, within this time. If
+    # the accounts load slowly, it takes up to twice as long. From `0s`, which takes them at once, to `1h`. See
+    # docs/operating/running.md#joining.
     join-time: 60s
-    # How long a node that stops may take to hand its accounts over to the others. 0s stops at once.
+    # How long a node that stops may take to hand its accounts over to the other nodes. From `0s`, which stops
+    # at once, to `1h`. See docs/operating/running.md#stopping.
     handover-time: 20s
-    # The retention period of accounts without one of their own. Until it is over, deleted messages and
-    # accounts can be restored, and a mailbox can be restored as it was at any time. 14d are fourteen
-    # days, 12h twelve hours.
+    # How long the history of an account is kept, such as `14d` or `12h`, unless the account has a retention of
+    # its own. Within this time, you can restore deleted messages and accounts, and any mailbox as it was at any
+    # moment. See docs/operating/backup.md#deleted-mail.
     retention: 14d
     # How many accounts per second each node checks for data that is older than the retention period, to
     # delete it. 0 checks only accounts that change. A check without deletion costs five small reads.
     swept-accounts-per-second: 10
-    # How many messages the mailbox service scans itself for one SEARCH, if the search service is
-    # unavailable or still indexes the account. It also stops at 64 MiB and after ten seconds. Larger
-    # searches are refused with UNAVAILABLE. 0 never scans.
+    # How many messages the mailbox service scans itself for one SEARCH, if the search service is unavailable or
+    # still indexes the account. It also stops at 64 MiB and after ten seconds. Larger searches are refused with
+    # UNAVAILABLE. 0 never scans. See docs/operating/search-nodes.md#searching-without-the-index.
     scanned-messages: 2000
-    # The share of the heap in which a mailbox node keeps accounts, 1 to 50. Accounts that do not fit are
-    # loaded again at their next use. What SORT and THREAD compare may take half as much again.
+    # The percentage of the heap in which a mailbox node keeps accounts, 1 to 50. Accounts that do not fit are
+    # loaded again at their next use. The cache for SORT and THREAD may take half as much in addition. See
+    # docs/operating/capacity.md#accounts-in-memory.
     account-heap-percent: 25
-    # A file with keys that encrypt app passwords and second factors in the store: 32 octets in base64 a
-    # line, as openssl rand -base64 32 prints them. The first one encrypts, all decrypt. Use the same file
-    # on all mailbox nodes, and keep a copy. "" does not encrypt.
+    # A file with keys that encrypt the secrets in the store, such as app passwords and second factors. Each
+    # line is a key of 32 octets in base64, as `openssl rand -base64 32` prints it. The first key encrypts, and
+    # all keys decrypt. Use the same file on all mailbox nodes, and keep a copy. If empty, the secrets are not
+    # encrypted. See docs/operating/logins.md#keys.
     credential-keys: ""
-    # A file that knows the countries of addresses, such as GeoLite2-Country.mmdb, to report logins from a
-    # new one. It is read at the start. "" does without.
+    # An `.mmdb` file that maps addresses to countries, such as `GeoLite2-Country.mmdb`. With it, Culver raises
+    # an alarm for a login from a new country. The file is read at the start. See
+    # docs/operating/monitoring.md#misuse.
     country-database: ""
 
   accounts:
-    # The domain whose users may log in without it: with example.org, alice and alice@example.org are names
-    # of the same account, unless there is one for each. Set the same value in all mailbox nodes.
+    # The domain that users may leave out of their login name. With `example.org`, the names `alice` and
+    # `alice@example.org` lead to the same account, unless each name has an account of its own. Set the same
+    # value in all mailbox nodes. See docs/operating/running.md#names.
     default-domain: ""
-    # The least length of a password that a user chooses. An operator's commands take any.
+    # The minimum length of a password that a user chooses. An operator's commands accept any length. See
+    # docs/operating/logins.md#passwords-that-users-choose.
     password-length: 8
 
+  # The quota of accounts for which `./culver account quota` has set none. Each value can be `unlimited`. Set
+  # the same values in all mailbox nodes.
   quota:
-    # The limits of accounts for which ./culver account quota has set none: octets, such as 500M or 20G;
-    # messages; mailboxes (10000 at most); or unlimited. Set the same values in all mailbox nodes.
+    # How much mail one account may hold, such as `500M`, `20G` or `1.5 GB`. Units are powers of 1,024. With 0,
+    # the account accepts no mail.
     storage: unlimited
+    # How many messages one account may hold.
     messages: unlimited
+    # How many mailboxes one account may have, at most 10000.
     mailboxes: unlimited
 
-  # A spam filter that learns what users move into Junk and out of it. Set the same values in all mailbox nodes.
+  # Culver can teach a spam filter what users move into Junk and out of it. Set the same values in all mailbox
+  # nodes.
   spam:
-    # The URL of Rspamd's controller, such as http://127.0.0.1:11334. Empty: none.
+    # The URL of Rspamd's controller, such as `http://127.0.0.1:11334`.
     rspamd: ""
     # The controller's password, or a file with it, which is read again for each message.
     password: ""
     password-file: ""
-    # For other filters, the path of a program. It gets spam or ham and an id as arguments, and the message
-    # on its input. Empty: none.
+    # The path of a program that teaches a filter other than Rspamd. The program gets `spam` or `ham` and an id
+    # as arguments, and the message on its standard input. See docs/operating/spam.md#another-filter.
     command: ""
-    # How long the filter may take for one message. Then it is sent again.
+    # How long the filter may take for one message, up to `10m`. After this time, the message is sent again.
     timeout: 30s
 
   expiry:
-    # After how many days mail is expunged from Trash and from Junk, such as 30d, or never; for accounts for
-    # which ./culver account expiry has set nothing. Set the same values in all mailbox nodes.
+    # After how many days mail is expunged from Trash and from Junk, such as `30d`, or `never`.
+    # `./culver account expiry` overrides these values for one account. Set the same values in all mailbox
+    # nodes.
     trash: never
     junk: never
 
@@ -291,132 +341,153 @@ culver:
     # Where the search service listens if it is a process of its own.
     address: 127.0.0.1
     port: 7144
-    # The name by which accounts are routed to this node, so that it gets them again when it returns with its
-    # disk and another address. Each node needs its own. Empty: its entry in the target, or its address.
+    # The name by which accounts are routed to this search node. A named node that returns with its disk gets
+    # the same accounts again, even at another address. Each node needs a name of its own. If empty, the node's
+    # entry in `target` is used, or its address. See docs/operating/search-nodes.md#names-of-nodes.
     name: ""
-    # Where the mailbox service finds the search nodes, in the same form as culver.mailbox.target.
+    # Where the mailbox service finds the search nodes, in the same form as `culver.mailbox.target`.
     target: 127.0.0.1:7144
-    # Whether to index the text of attached documents, such as PDF, office documents and archives. Up to
-    # two separate processes read them, each with up to 256 MiB of heap.
+    # Whether to index the text of attached documents, such as PDF, office documents and archives. Up to two
+    # separate processes read them, each with up to 256 MiB of heap. See
+    # docs/operating/search-nodes.md#attached-documents.
     attachments: true
-    # When new mail is indexed: eager, by the hundred; or lazy, with the next search.
+    # When new mail is indexed: `eager` indexes it in batches of a hundred messages, `lazy` at the account's
+    # next search. See docs/operating/search-nodes.md#indexes.
     indexing: eager
     # How many indexes one process keeps open, 1 to 10000. Each takes a few MiB of heap, and dozens of file
     # handles and memory mappings; a large one counts as several. Opening another one takes milliseconds.
     open-indexes: 128
-    # Whether to copy indexes to the mailbox service's store, so that a node that takes over an account
-    # need not index its mail again: auto (if search is a process of its own), always or never.
+    # Whether to copy indexes into the store, so that a search node that takes over an account need not index
+    # its mail again. `always`, `never`, or `auto`, which copies if search runs as a process of its own. See
+    # docs/operating/search-nodes.md#copies-of-indexes.
     copies: auto
-    # A copy is updated after this many new messages, or this long after the first of them; and when the
-    # process stops.
+    # The copy of an index is updated after this many new messages, and when the process stops.
     copy-messages: 5000
+    # The copy of an index is also updated this long after the first new message.
     copy-delay: 10m
     # How many MiB of copies one process writes per second.
     copy-mebibytes-per-second: 32
 
   oidc:
-    # The OpenID provider whose access tokens are accepted, by its issuer identifier, such as
-    # https://login.example.org/realms/company. It must begin with https, except on this machine. Empty
-    # accepts no tokens.
+    # The issuer identifier of the OpenID provider whose access tokens are accepted, such as
+    # `https://login.example.org/realms/company`. It must begin with `https`, unless the provider runs on the
+    # same machine. If empty, no tokens are accepted.
     issuer: ""
-    # A PEM file with the authorities that may have issued the provider's certificate. Empty trusts those
-    # of the JDK.
+    # A PEM file with the authorities that may have issued the provider's certificate. If empty, the JDK's
+    # authorities are trusted.
     authority: ""
-    # What a token must contain: one of these audiences; all of these scopes; one of these authentication
-    # contexts (acr) and methods (amr), by which the provider reports a second factor. Comma-separated. Only
-    # the audience is required.
+    # A token must have one of these audiences, comma-separated. Required if `issuer` is set.
     audience: ""
+    # If set, a token must have all of these scopes, comma-separated.
     scope: ""
+    # If set, a token must have one of these authentication contexts, comma-separated. Use it to require a
+    # second factor.
     acr: ""
+    # If set, a token must have one of these authentication methods, comma-separated, such as `mfa`.
     amr: ""
-    # The claim with the login name. email counts only if the provider has verified the address.
+    # The claim with the login name. The claim `email` counts only if the provider has verified the address.
     user-claim: email
     # The claim with the user's groups, with which mailboxes can be shared. Each login replaces the groups that
-    # the user had. Empty leaves them to ./culver group.
+    # the user had. If empty, you manage groups with `./culver group`.
     groups-claim: ""
-    # Whether users without an account get one at their first login, or with their first mail.
+    # Whether a user without an account gets one at their first login.
     add-accounts: false
     # Whether a session ends within five minutes after its token has expired. Mail programs then log in again
     # with a new one.
     end-sessions: false
-    # Which tokens the provider is asked about: never; opaque, those that only it can read; or always, so that
-    # revoked tokens are refused at once. Needs a client at the provider: its id, and a file with its secret.
+    # Which tokens Culver asks the provider to check. `never` asks about none. `opaque` asks about tokens that
+    # only the provider can read. `always` asks about all, so that a revoked token is rejected at once.
     introspection: never
+    # Introspection needs a client at the provider: the client's id, and a file with its secret.
     client-id: ""
     client-secret-file: ""
 
   ldap:
-    # The servers of an LDAP directory that knows the passwords of accounts without one here:
-    # ldaps://host:port, or ldap://host:port with StartTLS. Comma-separated. Empty asks none.
+    # The servers of an LDAP directory, comma-separated: `ldaps://host:port`, or `ldap://host:port` with
+    # StartTLS. The directory checks the logins of accounts that have no password in Culver. If empty, LDAP is
+    # off.
     servers: ""
-    # false connects to ldap:// addresses without TLS. Only for loopback addresses.
+    # Whether connections to `ldap://` addresses use StartTLS. `false` is allowed only for loopback addresses.
     start-tls: true
-    # A PEM file with the authorities that may have issued the servers' certificates. Empty trusts those of
-    # the JDK.
+    # A PEM file with the authorities that may have issued the servers' certificates. If empty, the JDK's
+    # authorities are trusted.
     authority: ""
-    # The entry that searches for users, and a file with its password. Empty searches anonymously.
+    # The DN as which Culver binds to search for users, and a file with its password. If empty, Culver searches
+    # anonymously.
     bind-dn: ""
     password-file: ""
-    # Where users are searched, and how. {user} stands for the name with which a user logs in.
+    # The entry below which Culver searches for users.
     base: ""
+    # The filter that finds a user. `{user}` stands for the name with which the user logs in.
     filter: (uid={user})
     # The attribute with the login name of the user's account. It must have one value.
     name-attribute: uid
-    # The attribute with the user's groups, such as memberOf: as groups-claim above.
+    # The attribute with the user's groups, such as `memberOf`. It works like `culver.oidc.groups-claim`. See
+    # docs/operating/logins.md#groups.
     groups-attribute: ""
-    # Whether users without an account get one at their first login.
+    # Whether a user without an account gets one at their first login, or with their first mail. See
+    # docs/operating/logins.md#accounts-at-the-first-login.
     add-accounts: false
 
   services:
-    # By which certificate the processes of a cluster trust each other: PEM files with the certificate of
-    # this process, its private key, and the authority that has issued all of them. ./culver certificates
-    # creates them. They are required for a mailbox or search service that other machines can reach.
+    # Three PEM files by which the processes of a cluster trust each other: the certificate of this process, its
+    # private key, and the authority that has issued the certificates of all processes. `./culver certificates`
+    # creates the files. They are required for a mailbox or search service that other machines can reach.
     # Changed files are loaded within seconds.
     certificate: ""
     key: ""
     authority: ""
-    # Also accepts calls without TLS, while the processes of a cluster get their certificates one by one.
+    # Also accepts calls without TLS, while the processes of a cluster get their certificates one by one. See
+    # docs/operating/upgrading.md#encrypting-a-running-cluster.
     accept-plaintext: false
-    # Calls other processes without TLS, and accepts such calls, on any network. Whoever reaches the port of
-    # a mailbox service can then read and delete all mail.
+    # Calls other processes without TLS, and accepts such calls, on any network. Any machine that reaches the
+    # port of a mailbox node can then read and delete all mail.
     insecure-plaintext: false
 
   administration:
-    # The loopback port for commands such as ./culver account. 0 picks a free one, which the commands find
-    # in the data directory.
+    # The loopback port for commands such as `./culver account`. 0 picks a free port, whose number the commands
+    # find in the data directory.
     port: 0
 
   embedded:
-    # The memory for the store's block cache, in MiB.
+    # The size of the embedded store's block cache, in MiB. The cache is outside the Java heap.
     cache-mebibytes: 64
-    # Whether a store that an earlier version created gets the latest format. New mail is then
-    # downloaded faster, and earlier versions refuse the store.
+    # Whether a store that an earlier version created gets the latest format. New mail is then downloaded
+    # faster, and earlier versions refuse the store. See docs/operating/upgrading.md#one-process.
     upgrade-format: false
 
-  # Old mail in object storage; for the roles all and mailbox. Off without an endpoint.
+  # Old mail can move to an S3 bucket. For the roles `all` and `mailbox`.
   objects:
-    # The URL of the S3 server, and a bucket that exists there and that nobody else writes.
+    # The URL of the S3 server. If empty, no mail moves.
     endpoint: ""
+    # The name of an existing bucket that only this installation uses.
     bucket: ""
-    # Part of each request's signature. Servers other than AWS mostly take this one.
+    # The region, which is part of each request's signature. Most servers other than AWS accept the default.
     region: us-east-1
-    # The credentials, or files with them. The files are read again for each request.
+    # The id and the secret of the S3 credentials.
     access-key: ""
     secret-key: ""
+    # Files with the credentials, instead of `access-key` and `secret-key`. The files are read again for each
+    # request.
     access-key-file: ""
     secret-key-file: ""
-    # For keys that expire: a file with their session token.
+    # For credentials that expire: a file with the session token, which is read again for each request. See
+    # docs/operating/object-storage.md#keys-that-expire.
     session-token-file: ""
-    # Instead of keys: a security token service that gives them for this role and the token in this file.
+    # The URL of a security token service from which Culver gets credentials, instead of configured ones.
     sts-endpoint: ""
+    # The ARN of the role for which the security token service issues credentials.
     role: ""
+    # A file with the token that Culver presents to the security token service. The file is read again for each
+    # renewal.
     identity-token-file: ""
-    # A PEM file with the certificates that have signed the server's. Empty: those of the JDK.
+    # A PEM file with the authorities that may have issued the S3 server's certificate. If empty, the JDK's
+    # authorities are trusted.
     authority: ""
     # Whether the bucket's name is in the path of requests instead of their host name.
     path-style: true
-    # Another bucket that gets the same mail, with the same keys as above.
     second:
+      # A second bucket that gets the same mail. Each setting means the same as for the first bucket.
       endpoint: ""
       bucket: ""
       region: us-east-1
@@ -430,42 +501,49 @@ culver:
       identity-token-file: ""
       authority: ""
       path-style: true
-    # Whether the store's own copy of moved mail is deleted. Earlier versions then refuse the store.
+    # Whether mail is deleted from the store once the buckets have it. Versions before 0.3 then refuse the
+    # store. See docs/operating/object-storage.md#delete-the-stores-copy.
     delete-rows: false
-    # Whether one bucket is enough for that.
+    # Whether `delete-rows` may work with only one bucket.
     single-copy: false
-    # A file with keys that encrypt the keys of accounts, like credential-keys. If it is lost, so is
-    # the mail in the bucket.
+    # A file with keys that encrypt the keys of accounts, in the format of `culver.mailbox.credential-keys`. If
+    # the file is lost, so is the mail in the bucket. See docs/operating/object-storage.md#keys.
     keys: ""
-    # What a node writes and reads back in a second; a message counts as at least 32 KiB.
+    # How many MiB a node writes to the bucket and reads back in a second. A message counts as at least 32 KiB.
     mebibytes-per-second: 64
-    # The age of mail that moves.
+    # The age at which mail moves to the bucket.
     after: 7d
-    # From writing an object until it is read back. Some servers lose young objects.
+    # How long Culver waits after writing an object before it reads the object back to check it. Some servers
+    # lose new objects.
     settle: 1d
-    # From then until rows are deleted.
+    # How long Culver waits after checking an object before it deletes the same mail from the store.
     delete-after: 1h
-    # After which other nodes take over work that a node has begun.
+    # After this time, other nodes take over work that a node has begun and not finished. For deleting mail from
+    # the store, they wait at least 10 seconds.
     abandon: 1h
-    # How long an object stays after it was replaced: for so long, a backup can be restored.
+    # How long an object stays in the bucket after the store has stopped using it. A backup can be restored for
+    # as long.
     keep: 35d
-    # Between two lists of the bucket, which find lost and unused objects.
+    # How often Culver lists the buckets to find lost and unused objects.
     audit: 14d
-    # Between two rounds over the accounts.
+    # How often Culver goes through the accounts to find mail to move. At least a second.
     round: 6h
 
   cassandra:
-    # Comma-separated host:port.
+    # Some Cassandra nodes as `host:port`, comma-separated. Culver learns the other nodes from them.
     contact-points: 127.0.0.1:9042
+    # The datacenter in which accounts are written. Set the same value in all mailbox nodes. See
+    # docs/operating/cassandra.md#several-datacenters.
     datacenter: datacenter1
+    # The keyspace, which Culver creates at its first start.
     keyspace: culver
-    # The number of replicas. Used only when the keyspace is created.
+    # The number of replicas. Use 3 for mail that matters. The value counts only when the keyspace is created.
     replication-factor: 1
-    # The user, and the file with only the password, if Cassandra requires a login. A changed password is
-    # used for new connections, without a restart.
+    # The user, and the file with only the password, if Cassandra requires a login. A changed password is used
+    # for new connections, without a restart. See docs/operating/cassandra.md#access-to-cassandra.
     username: ""
     password-file: ""
-    # PEM file with the certificate of the authority that issues those of the Cassandra nodes. It turns TLS
+    # A PEM file with the authority that issues the certificates of the Cassandra nodes. Setting it turns TLS
     # on.
     authority: ""
     # Whether the certificate of a node must name its host or address. Turn it off only if the authority
@@ -475,25 +553,28 @@ culver:
     # used for new connections.
     certificate: ""
     key: ""
-    # Two ways to run Cassandra that can lose acknowledged mail. Mailbox nodes refuse them unless they are
-    # allowed here: commitlog_sync: periodic, with several replicas; and mailbox nodes that differ in the
-    # datacenter above, unless each account is used in only one of them.
+    # Accepts Cassandra's `commitlog_sync: periodic` with several replicas. A power cut can then lose
+    # acknowledged mail. See docs/operating/cassandra.md#settings.
     allow-periodic-sync: false
+    # Accepts mailbox nodes that differ in `datacenter`. An account that is used in more than one datacenter can
+    # then lose acknowledged mail.
     allow-several-datacenters: false
-    # Messages of up to 16 KiB are stored beside their metadata, which takes fewer statements. Mailbox nodes
-    # of earlier versions do not find these messages. So if one of them created the keyspace, turn this on
-    # once all are upgraded.
+    # Stores messages of up to 16 KiB beside their metadata, which takes fewer statements. Mailbox nodes of
+    # version 0.1 do not find such messages. So if 0.1 created the keyspace, turn this on once all nodes are
+    # upgraded. See docs/internals/data-model.md#cassandra.
     join-small-messages: false
 
   management:
-    # Whether to serve health checks (/health) and metrics (/prometheus) over HTTP.
+    # Whether to serve health checks (`/health`) and metrics (`/prometheus`) over HTTP. See
+    # docs/operating/monitoring.md#health and docs/operating/monitoring.md#metrics.
     enabled: false
+    # The address and port for health checks and metrics.
     address: 127.0.0.1
     port: 8143
 
   tracing:
-    # The OpenTelemetry collector for traces, by OTLP over gRPC, such as http://127.0.0.1:4317. Empty turns
-    # tracing off.
+    # The OpenTelemetry collector that gets traces by OTLP over gRPC, such as `http://127.0.0.1:4317`. If empty,
+    # tracing is off. See docs/operating/monitoring.md#traces.
     endpoint: ""
     # The share of IMAP commands that are traced, 0 to 1.
     ratio: 0.01

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares docs/reference/imap-compliance.md with the server and the tests. */
+/** Compares imap-compliance.md and imap-tests.md with the server and the tests. */
 class ComplianceTest {
 
     private static final Path PROJECT = Path.of("..");
@@ -39,7 +39,9 @@ class ComplianceTest {
     private static final Pattern RULE = Pattern.compile("[A-M]\\d{1,2}");
     private static final List<String> BASE = List.of("IMAP4rev1", "IMAP4rev2");
 
-    private final List<List<String>> rows = rows(PROJECT.resolve("docs/reference/imap-compliance.md"));
+    private final List<List<String>> rows = rows(PROJECT.resolve("docs/internals/imap-tests.md"));
+    private final List<List<String>> documented =
+            rows(PROJECT.resolve("docs/reference/imap-compliance.md"));
 
     /** The cells of all tables. */
     private static List<List<String>> rows(Path document) {
@@ -64,7 +66,7 @@ class ComplianceTest {
         Set<String> announced = announced(folder);
         BASE.forEach(announced::remove);
         Set<String> listed =
-                extensions()
+                extensions(documented)
                         .filter(row -> !row.getLast().startsWith("By configuration"))
                         .map(row -> unquoted(row.getFirst()))
                         .collect(toCollection(TreeSet::new));
@@ -134,15 +136,20 @@ class ComplianceTest {
 
     @Test
     void everyExtensionHasItsPackageAndItsTranscripts() throws IOException {
+        assertEquals(
+                extensions(documented).map(List::getFirst).toList(),
+                extensions(rows).map(List::getFirst).toList());
         List<String> missing = new ArrayList<>();
-        extensions()
+        extensions(rows)
                 .forEach(row -> {
-                    check(row, 2, name -> isFolder(SOURCES, name.replace('.', '/')), missing);
-                    check(row, 3, name -> isFolder(TRANSCRIPTS, name), missing);
+                    check(row, 1, name -> isFolder(SOURCES, name.replace('.', '/')), missing);
+                    check(row, 2, name -> isFolder(TRANSCRIPTS, name), missing);
                 });
         assertEquals(List.of(), missing);
         Set<String> listed =
-                extensions().map(row -> unquoted(row.get(2))).collect(toCollection(TreeSet::new));
+                extensions(rows)
+                        .map(row -> unquoted(row.get(1)))
+                        .collect(toCollection(TreeSet::new));
         try (Stream<Path> packages = Files.list(SOURCES.resolve("extension"))) {
             Set<String> unlisted =
                     packages.map(path -> "extension." + path.getFileName())
@@ -163,8 +170,8 @@ class ComplianceTest {
         return Files.isDirectory(parent.resolve(name));
     }
 
-    private Stream<List<String>> extensions() {
-        return rows.stream().filter(row -> row.size() == 5 && row.getFirst().startsWith("`"));
+    private static Stream<List<String>> extensions(List<List<String>> rows) {
+        return rows.stream().filter(row -> row.getFirst().startsWith("`"));
     }
 
     private static String unquoted(String cell) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the documents: no line is too long, no prose except decisions has a date, and each link
- * has a target.
+ * Checks the documents: no line is too long, no prose except decisions has a date, each link has a
+ * target, the index is complete, and users' pages name no tests or commits.
  */
 class DocumentsTest {
     /** Also applies to tables: wider ones are split or shortened. */
@@ -56,6 +56,18 @@ class DocumentsTest {
                     "ReentrantLock",
                     "SynonymQuery",
                     "ThreadLocal");
+
+    private static final Pattern FOR_USERS =
+            Pattern.compile("(README|CHANGELOG|deploy/.*|docs/(?!adr/|internals/).*)\\.md");
+    private static final Pattern TEST_CLASS =
+            Pattern.compile("\\b[A-Z]\\w*[a-z0-9](Test|IT|Contract)\\b");
+
+    /** Hexadecimal with a letter and a digit, as long as a short or a full hash of Git. */
+    private static final Pattern COMMIT =
+            Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)([0-9a-f]{7,12}|[0-9a-f]{40})\\b");
+
+    /** A row of the table that identifies the versions which do not know their numbers. */
+    private static final Pattern VERSION_ROW = Pattern.compile("\\| 0\\.\\d \\| `[0-9a-f]+` \\|.*");
 
     private final SourceTree tree = SourceTree.here();
 
@@ -113,6 +125,54 @@ class DocumentsTest {
         assertTrue(isAlive(readme, "docs/operating/running.md#several-nodes"));
         assertFalse(isAlive(readme, "docs/operating/running.md#nowhere"));
         assertFalse(isAlive(readme, "docs/nowhere.md"));
+    }
+
+    /** Decisions are listed by their folder, and the pages of commands by commands.md. */
+    @Test
+    void indexListsEveryPage() {
+        Path docs = tree.root().resolve("docs");
+        Path index = docs.resolve("README.md");
+        List<Path> listed = MarkdownPage.read(index).links().stream().map(docs::resolve).toList();
+        List<String> unlisted =
+                tree.markdownFiles().stream()
+                        .filter(file ->
+                                file.startsWith(docs)
+                                        && !file.equals(index)
+                                        && !listed.contains(file))
+                        .map(tree::name)
+                        .filter(name -> !name.matches("docs/(adr|reference/commands)/.*"))
+                        .toList();
+        assertEquals(List.of(), unlisted);
+    }
+
+    @Test
+    void usersPagesNameNoTestsOrCommits() {
+        List<String> faults = new ArrayList<>();
+        for (Path file : tree.markdownFiles()) {
+            if (FOR_USERS.matcher(tree.name(file)).matches()) {
+                namingTestsOrCommits(MarkdownPage.read(file)).stream()
+                        .filter(line ->
+                                !(file.endsWith("upgrading.md")
+                                        && VERSION_ROW.matcher(line.text()).matches()))
+                        .forEach(line -> faults.add(tree.name(file) + ": " + line.text()));
+            }
+        }
+        assertEquals(List.of(), faults);
+    }
+
+    @Test
+    void findsTestsAndCommits() {
+        var page =
+                new MarkdownPage(
+                        List.of(
+                                "`UpgradeIT` shows it",
+                                "    ./mvnw -Dtest=MoverTest",
+                                "Nodes of `6afb5745` refuse it",
+                                "since 2f6b57b.",
+                                "Test it with QUIT, 1700000000 times, until it is defaced",
+                                "    [login 3fa1c2d0 password]",
+                                "`--session 3fa1c2d0` selects the session `3fa1c2d0`"));
+        assertEquals(List.of(1, 2, 3, 4), numbers(namingTestsOrCommits(page)));
     }
 
     /**
@@ -201,6 +261,24 @@ class DocumentsTest {
                 .filter(line -> !isDecisionHeader(line))
                 .filter(line -> DATE.matcher(line.text()).find())
                 .toList();
+    }
+
+    /** The ids of sessions look like commits, so a page may name those of its own examples. */
+    private static List<Line> namingTestsOrCommits(MarkdownPage page) {
+        List<String> unquoted =
+                page.lines().stream().map(line -> line.replaceAll("`([0-9a-f]+)`", "$1")).toList();
+        List<Line> prose = new MarkdownPage(unquoted).prose();
+        List<String> inExamples = new ArrayList<>(hashes(join(unquoted.stream())));
+        prose.forEach(line -> hashes(line.text()).forEach(inExamples::remove));
+        return page.numbered().stream()
+                .filter(line ->
+                        TEST_CLASS.matcher(line.text()).find()
+                                || !inExamples.containsAll(hashes(line.text())))
+                .toList();
+    }
+
+    private static List<String> hashes(String text) {
+        return COMMIT.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** The third line of a record in docs/adr. */

@@ -4,15 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.standalone.config.ConfigFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
@@ -21,10 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The operators' pages name every key, metric, limit and error. */
+/** The operators' pages name every metric, limit and error. */
 class OperatorPagesTest {
-    private static final Pattern KEY =
-            Pattern.compile("(?m)^\\| `(culver\\.[a-z0-9.-]+)` \\| ([^|]*)\\| [^|]+ \\|$");
     private static final Pattern METRIC =
             Pattern.compile(
                     "(?:builder|counter|timer|summary|gauge\\w*)\\(\\s*\""
@@ -38,22 +33,6 @@ class OperatorPagesTest {
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
     private final SourceTree tree = SourceTree.here();
-
-    @Test
-    void hasEveryKeyWithItsDefault() throws IOException {
-        Map<String, String> defaults = new TreeMap<>();
-        ConfigFile.defaults().forEach((key, value) -> defaults.put(key, value.toString()));
-        Map<String, String> documented =
-                KEY.matcher(page("reference/configuration.md"))
-                        .results()
-                        .collect(
-                                Collectors.toMap(
-                                        row -> row.group(1),
-                                        row -> row.group(2).strip(),
-                                        (one, _) -> one,
-                                        TreeMap::new));
-        assertEquals(defaults, documented);
-    }
 
     @Test
     void hasEveryMetric() throws IOException {

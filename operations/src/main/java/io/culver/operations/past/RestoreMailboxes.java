@@ -22,8 +22,8 @@ import java.util.function.Consumer;
         users = true,
         task = true,
         text = {
-            "Restores mailboxes as they were at a time, into new mailboxes below a folder."
-                    + " Existing mail is not changed.",
+            "Brings back the mail that mailboxes had at a time, in place or below a folder.",
+            "With --into, the mailboxes are copied as they were, and existing mail is not changed.",
             "Without --into, each mailbox gets back the messages that it has lost since, also out"
                     + " of Trash. Those that were moved to another mailbox stay there.",
             "An interrupted command can be run again."
