@@ -25,7 +25,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.node.MailboxNode;
 import io.culver.node.api.Call;
-import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Topic;
 import io.culver.node.backup.StoreStart;
 import java.nio.file.Files;
@@ -178,7 +178,7 @@ class ArchitectureTest {
                         .resideInAPackage("io.culver.http..")
                         .should()
                         .dependOnClassesThat()
-                        .belongToAnyOf(Call.class, Dispatcher.class, MailboxNode.class));
+                        .belongToAnyOf(Call.class, OperationDispatcher.class, MailboxNode.class));
     }
 
     @Test

@@ -10,7 +10,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.account.AccountTopic;
 import io.culver.node.api.Commands;
-import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
 import io.culver.node.backup.BackupTopic;
@@ -96,7 +96,7 @@ public final class MailboxNode implements AutoCloseable {
     private final NodeSettings settings;
     private final Surroundings process;
     private final MailboxService core;
-    private final Dispatcher dispatcher;
+    private final OperationDispatcher dispatcher;
     private final BackupTopic backups;
     private final ObjectsTopic objects;
     private final EventTopic events;
@@ -124,7 +124,7 @@ public final class MailboxNode implements AutoCloseable {
         this.settings = settings;
         this.process = process;
         dispatcher =
-                new Dispatcher(
+                new OperationDispatcher(
                         core.accounts().accounts(),
                         core.accounts().store().directory(),
                         core.node().peers());
@@ -200,7 +200,7 @@ public final class MailboxNode implements AutoCloseable {
         return core;
     }
 
-    public Dispatcher dispatcher() {
+    public OperationDispatcher dispatcher() {
         return dispatcher;
     }
 

@@ -6,8 +6,8 @@ import io.culver.model.LoginName;
 import io.culver.node.account.KeepUidls;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Continuation;
-import io.culver.node.api.Dispatcher;
 import io.culver.node.api.Operation;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Pages;
 import io.culver.node.expiry.ChangeExpiry;
 import io.culver.node.group.ListGroups;
@@ -57,7 +57,7 @@ public final class EarlierResults {
     /** Runs an operation, and converts its progress and its result. */
     public static Record run(
             Operation<?, ?> operation,
-            Dispatcher dispatcher,
+            OperationDispatcher dispatcher,
             Caller caller,
             Consumer<Record> progress) {
         if (operation instanceof ListGroups list) {

@@ -11,8 +11,8 @@ import io.culver.node.access.Callers;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Continuation;
-import io.culver.node.api.Dispatcher;
 import io.culver.node.api.Operation;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
@@ -56,7 +56,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
 
     static final int PIECE_OCTETS = 128 * 1024;
 
-    private final Dispatcher dispatcher;
+    private final OperationDispatcher dispatcher;
     private final Callers tokens;
     private final Access access;
     private final StoredFiles files;
@@ -64,7 +64,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     private final Streaming streaming;
 
     public OperationsGrpcService(
-            Dispatcher dispatcher,
+            OperationDispatcher dispatcher,
             AccessTopic access,
             StoredFiles files,
             TaskTopic tasks,

@@ -7,9 +7,9 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.api.Call;
-import io.culver.node.api.Dispatcher;
 import io.culver.node.api.Field;
 import io.culver.node.api.Operation;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.PresentNames;
 import io.culver.node.api.RawJson;
@@ -46,7 +46,7 @@ final class TaskArguments {
     private TaskArguments() {}
 
     /** Fails with {@code INVALID} if a later version has written them. */
-    static Operation<?, ?> read(Dispatcher dispatcher, TaskRow.Work work) {
+    static Operation<?, ?> read(OperationDispatcher dispatcher, TaskRow.Work work) {
         OperationType type =
                 dispatcher
                         .named(work.operation())
@@ -57,7 +57,7 @@ final class TaskArguments {
         return RecordJson.readArguments(type, work.arguments().text());
     }
 
-    static Optional<Operation<?, ?>> tryToRead(Dispatcher dispatcher, TaskRow.Work work) {
+    static Optional<Operation<?, ?>> tryToRead(OperationDispatcher dispatcher, TaskRow.Work work) {
         try {
             return Optional.of(read(dispatcher, work));
         } catch (MailException _) {
@@ -104,7 +104,7 @@ final class TaskArguments {
      * Fails with {@code NO_SUCH_ACCOUNT} if one is gone.
      */
     static Operation<?, ?> following(
-            TaskRow.Work work, Dispatcher dispatcher, AccountDirectory directory) {
+            TaskRow.Work work, OperationDispatcher dispatcher, AccountDirectory directory) {
         Operation<?, ?> operation = read(dispatcher, work);
         Map<LoginName, AccountId> ids = new HashMap<>();
         work.others().forEach(it -> ids.put(it.name(), new AccountId(UUID.fromString(it.id()))));

@@ -1,6 +1,6 @@
 package io.culver.node.task;
 
-import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.RawJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
@@ -17,7 +17,7 @@ final class TaskEnds {
     private static final Logger log = LoggerFactory.getLogger(TaskEnds.class);
 
     private final TaskRows rows;
-    private final Dispatcher dispatcher;
+    private final OperationDispatcher dispatcher;
     private final StoredFiles files;
     private final Clock clock;
 

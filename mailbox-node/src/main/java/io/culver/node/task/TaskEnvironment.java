@@ -4,7 +4,7 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.node.access.Access;
 import io.culver.node.access.Callers;
-import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.StoredFiles;
 import java.time.Clock;
 import java.util.concurrent.Executor;
@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
  * @param background runs work on the calling thread, after the commands that wait
  */
 record TaskEnvironment(
-        Dispatcher dispatcher,
+        OperationDispatcher dispatcher,
         AccountDirectory directory,
         Callers callers,
         Access access,

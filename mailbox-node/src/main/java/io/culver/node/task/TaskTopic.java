@@ -10,8 +10,8 @@ import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Commands;
-import io.culver.node.api.Dispatcher;
 import io.culver.node.api.Operation;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
 import java.nio.file.Path;
@@ -24,7 +24,7 @@ public record TaskTopic(
         TaskRows rows,
         Tasks tasks,
         TaskRunner runner,
-        Dispatcher dispatcher,
+        OperationDispatcher dispatcher,
         Access access,
         StoredFiles files,
         Clock clock)
@@ -38,7 +38,7 @@ public record TaskTopic(
             MailboxService core,
             AccessTopic access,
             StoredFiles files,
-            Dispatcher dispatcher,
+            OperationDispatcher dispatcher,
             Path data) {
         NodeEnvironment node = core.node();
         AccountStore store = core.accounts().store();

@@ -44,8 +44,8 @@ import io.culver.model.login.ThrottleLimits;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.api.Call;
 import io.culver.node.api.Caller;
-import io.culver.node.api.Dispatcher;
 import io.culver.node.api.Operation;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.Pages;
 import io.culver.node.api.RecordJson;
@@ -74,7 +74,7 @@ final class EventNode implements AutoCloseable {
     final MailboxService service;
     final EventTopic topic;
     final AccessTopic access;
-    final Dispatcher dispatcher;
+    final OperationDispatcher dispatcher;
     private boolean isClosed;
 
     EventNode(Store store, Clock clock) {
@@ -102,7 +102,7 @@ final class EventNode implements AutoCloseable {
         topic = EventTopic.of(service, outside);
         access = AccessTopic.of(service, topic.receivers(), _ -> false, ThrottleLimits.STANDARD);
         dispatcher =
-                new Dispatcher(
+                new OperationDispatcher(
                         accounts(), service.accounts().store().directory(), service.node().peers());
         dispatcher.add(EventTopic.COMMANDS, topic);
         dispatcher.add(AccessTopic.COMMANDS, access);

@@ -15,7 +15,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Network;
 import io.culver.node.api.Call;
 import io.culver.node.api.Caller;
-import io.culver.node.api.Dispatcher;
+import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.event.AddReceiver;
 import io.culver.node.event.EventTopic;
@@ -79,7 +79,7 @@ final class EventCosts {
         MailboxService core = node.core();
         var topic = EventTopic.of(core, new OutsideAddresses(List.of(Network.parse("127.0.0.1"))));
         call =
-                new Dispatcher(
+                new OperationDispatcher(
                                 core.accounts().accounts(),
                                 core.accounts().store().directory(),
                                 core.node().peers())

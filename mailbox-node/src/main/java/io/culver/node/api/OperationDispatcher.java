@@ -12,13 +12,13 @@ import java.util.function.Consumer;
  * Runs each operation on its topic. It refuses what an earlier node would misread, but checks no
  * rights. Thread-safe.
  */
-public final class Dispatcher {
+public final class OperationDispatcher {
     private final Accounts accounts;
     private final AccountDirectory directory;
     private final Peers peers;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
 
-    public Dispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
+    public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
         this.accounts = accounts;
         this.directory = directory;
         this.peers = peers;
