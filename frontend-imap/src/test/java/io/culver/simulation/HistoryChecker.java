@@ -105,7 +105,7 @@ final class HistoryChecker {
         setFaultRates.accept(FaultRates.CALM);
         faultInjector.replaceAllNodes();
         int rounds = 0;
-        while (node(0).sweep(AcceptAnyPassword.ACCOUNT) && rounds < ROUNDS) {
+        while (node(0).retention().sweep(AcceptAnyPassword.ACCOUNT) && rounds < ROUNDS) {
             rounds++;
         }
         if (rounds == ROUNDS) {
@@ -142,7 +142,7 @@ final class HistoryChecker {
 
     private void sweep(AccountOwners owners) {
         try {
-            owners.sweep(AcceptAnyPassword.ACCOUNT);
+            owners.retention().sweep(AcceptAnyPassword.ACCOUNT);
         } catch (MailException failure) {
             scheduler.log(() -> "sweep failed: %s".formatted(failure.getMessage()));
         }

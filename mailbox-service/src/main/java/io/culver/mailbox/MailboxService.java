@@ -262,7 +262,7 @@ public final class MailboxService implements AutoCloseable {
 
     /** Deletes what is beyond the retention, and empties Trash and Junk. */
     private boolean sweep(AccountId account) {
-        boolean isSwept = owners.sweep(account);
+        boolean isSwept = owners.retention().sweep(account);
         return expiry.expireIfDue(account) > 0 || isSwept;
     }
 

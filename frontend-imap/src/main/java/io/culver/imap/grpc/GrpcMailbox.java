@@ -1,6 +1,5 @@
 package io.culver.imap.grpc;
 
-import com.google.protobuf.ByteString;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.AppendSession;
 import io.culver.imap.store.OpenMailbox;
@@ -30,44 +29,17 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.model.Uidls;
 import io.culver.proto.AclCodec;
-import io.culver.proto.ColumnCodec;
 import io.culver.proto.DeltaCodec;
-import io.culver.proto.FlagCodec;
-import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
-import io.culver.proto.MetaCodec;
-import io.culver.proto.MetaPartCodec;
-import io.culver.proto.NumberCodec;
-import io.culver.proto.OctetsCodec;
-import io.culver.proto.ResultCodec;
-import io.culver.proto.RowCodec;
 import io.culver.proto.UidSetCodec;
-import io.culver.proto.UidlsCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
-import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.ChangesGrpc.ChangesBlockingStub;
-import io.culver.proto.mailbox.v1.CopyRequest;
-import io.culver.proto.mailbox.v1.DescribeRequest;
-import io.culver.proto.mailbox.v1.ExpungeRequest;
-import io.culver.proto.mailbox.v1.FetchRequest;
-import io.culver.proto.mailbox.v1.FetchResponse;
-import io.culver.proto.mailbox.v1.MaildropsGrpc;
-import io.culver.proto.mailbox.v1.MessagesGrpc;
-import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingStub;
-import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
-import io.culver.proto.mailbox.v1.MoveRequest;
 import io.culver.proto.mailbox.v1.OpenResponse;
-import io.culver.proto.mailbox.v1.RemoveRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
 import io.culver.proto.mailbox.v1.SinceResponse;
-import io.culver.proto.mailbox.v1.StoreRequest;
-import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.culver.proto.mailbox.v1.VanishedRequest;
-import io.grpc.Channel;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -75,18 +47,18 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** An open mailbox, read and changed over gRPC. */
+/**
+ * An open mailbox, read and changed over gRPC. It keeps the session's snapshot, rights and last
+ * seen change, and leaves calls about messages to {@link GrpcMessageReads}, {@link
+ * GrpcMessageWrites} and {@link GrpcSearch}.
+ */
 final class GrpcMailbox implements OpenMailbox {
     private final GrpcAccount account;
+    private final AccountCalls service;
     private final AccountView view;
-
     private final Function<MailboxName, GrpcAccount> accounts;
-    private final ByteString accountId;
-
     private final MailboxId mailbox;
     private final boolean claimsRecent;
-    private final Channel channel;
-    private final Calls calls;
     private final SharedChanges changes;
     private final GrpcSearch searches;
     private MailboxSnapshot snapshot;
@@ -112,18 +84,18 @@ final class GrpcMailbox implements OpenMailbox {
             SharedChanges changes,
             Function<MailboxName, GrpcAccount> accounts) {
         this.account = account;
+        this.service = service;
         this.view = service.view();
         this.accounts = accounts;
-        this.accountId = service.id();
         this.rights = MailboxCodec.rights(opened.getRights());
         MailboxSnapshot stored = MailboxCodec.decode(opened.getSnapshot());
         this.snapshot = view.show(stored);
         this.mailbox = stored.status().id();
         this.claimsRecent = claimsRecent;
-        this.channel = service.channel();
-        this.calls = service.calls();
         this.changes = changes;
-        this.searches = new GrpcSearch(accountId, mailbox, channel, calls, this::advance);
+        this.searches =
+                new GrpcSearch(
+                        service.id(), mailbox, service.channel(), service.calls(), this::advance);
         this.seen = snapshot.at();
     }
 
@@ -178,14 +150,14 @@ final class GrpcMailbox implements OpenMailbox {
     private SharedChanges.Update read(ModSeq since, ModSeq own, ModSeq atLeast) {
         var request =
                 SinceRequest.newBuilder()
-                        .setAccountId(accountId)
+                        .setAccountId(service.id())
                         .setMailboxId(mailbox.value())
                         .setSince(since.value())
                         .setOwn(own.value())
                         .setAtLeast(atLeast.value())
                         .setClaimRecent(claimsRecent)
                         .build();
-        SinceResponse response = calls.read(() -> changesStub().since(request));
+        SinceResponse response = service.calls().read(() -> changesStub().since(request));
         return new SharedChanges.Update(
                 DeltaCodec.decode(response.getDelta()), AclCodec.rights(response.getRights()));
     }
@@ -208,12 +180,13 @@ final class GrpcMailbox implements OpenMailbox {
     public UidSet vanishedSince(ModSeq since, UidSet uids) {
         var request =
                 VanishedRequest.newBuilder()
-                        .setAccountId(accountId)
+                        .setAccountId(service.id())
                         .setMailboxId(mailbox.value())
                         .setSince(since.value())
                         .setUids(UidSetCodec.encode(uids))
                         .build();
-        return UidSetCodec.decode(calls.read(() -> changesStub().vanished(request)).getUids());
+        return UidSetCodec.decode(
+                service.calls().read(() -> changesStub().vanished(request)).getUids());
     }
 
     @Override
@@ -223,7 +196,7 @@ final class GrpcMailbox implements OpenMailbox {
 
     @Override
     public void rowsChangedSince(ModSeq since, UidSet uids, Consumer<MessageRows> chunk) {
-        fetch(FetchRequest.newBuilder(), since, uids, (_, _) -> {}, chunk);
+        reads().rows(since, seen, uids, chunk);
     }
 
     @Override
@@ -232,146 +205,38 @@ final class GrpcMailbox implements OpenMailbox {
             UidSet uids,
             BiConsumer<EmailId, byte[]> small,
             Consumer<MessageRows> chunk) {
-        fetch(FetchRequest.newBuilder().setContents(true), since, uids, small, chunk);
-    }
-
-    private void fetch(
-            FetchRequest.Builder request,
-            ModSeq since,
-            UidSet uids,
-            BiConsumer<EmailId, byte[]> small,
-            Consumer<MessageRows> chunk) {
-        request.setAccountId(accountId)
-                .setMailboxId(mailbox.value())
-                .setChangedSince(since.value())
-                .setAtLeast(seen.value())
-                .setColumns(true);
-        List<UidSet> received = new ArrayList<>(List.of(UidSet.EMPTY));
-        calls.stream(
-                () -> {
-                    UidSet rest = uids.minus(received.getLast());
-                    return streams().fetch(request.setUids(UidSetCodec.encode(rest)).build());
-                },
-                response -> {
-                    advance(NumberCodec.modSeq(response.getAt()));
-                    for (FetchResponse.Content it : response.getContentsList()) {
-                        small.accept(
-                                view.toShown(NumberCodec.emailId(it.getEmailId())),
-                                OctetsCodec.decode(it.getOctets()).shared());
-                    }
-                    MessageRows rows = view.show(rows(response));
-                    if (!rows.isEmpty()) {
-                        chunk.accept(rows);
-                        received.set(0, UidSet.of(new Uid(1), rows.getLast().uid())); // ascending
-                    }
-                });
-    }
-
-    /** Nodes of earlier versions do not send columns. */
-    private static MessageRows rows(FetchResponse response) {
-        return response.hasColumns()
-                ? ColumnCodec.decode(response.getColumns())
-                : MessageRows.copyOf(RowCodec.decode(response.getRows()));
+        reads().rowsToRead(since, seen, uids, small, chunk);
     }
 
     @Override
     public void describe(
             List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each) {
-        var request =
-                DescribeRequest.newBuilder().setAccountId(accountId).setMailboxId(mailbox.value());
-        MetaPartCodec.encode(parts, request);
-        Set<EmailId> received = new HashSet<>();
-        calls.stream(
-                () -> {
-                    request.clearEmailIds();
-                    emails.stream()
-                            .filter(email -> !received.contains(email))
-                            .forEach(it -> request.addEmailIds(view.toStored(it).value()));
-                    return streams().describe(request.build());
-                },
-                response ->
-                        response.getDescriptionsList()
-                                .forEach(it -> {
-                                    EmailId email =
-                                            view.toShown(NumberCodec.emailId(it.getEmailId()));
-                                    each.accept(email, MetaCodec.decodeParts(it.getMeta()));
-                                    received.add(email);
-                                }));
+        reads().describe(emails, parts, each);
     }
 
     @Override
     public void read(List<ContentRange> ranges, Pieces pieces) {
-        var unread = new UnreadRanges(accountId, mailbox, view.toStored(ranges));
-        calls.stream(
-                () -> streams().read(unread.request()),
-                response -> unread.accept(response, pieces));
+        reads().read(ranges, pieces);
     }
 
     @Override
     public StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince) {
-        var request =
-                StoreRequest.newBuilder()
-                        .setAccountId(accountId)
-                        .setMailboxId(mailbox.value())
-                        .setUids(UidSetCodec.encode(uids))
-                        .setChange(FlagCodec.encode(change));
-        unchangedSince.ifPresent(since -> request.setUnchangedSince(since.value()));
-        StoreResult result =
-                calls.change(
-                        request,
-                        it -> ResultCodec.decode(stub().store(it.build())),
-                        stored -> !stored.changed().isEmpty());
-        advance(result.modSeq());
-        return result;
+        return writes().store(uids, change, unchangedSince);
     }
 
     @Override
     public ExpungeResult expunge(UidSet uids) {
-        var request =
-                ExpungeRequest.newBuilder()
-                        .setAccountId(accountId)
-                        .setMailboxId(mailbox.value())
-                        .setUids(UidSetCodec.encode(uids));
-        ExpungeResult result =
-                calls.change(
-                        request,
-                        it -> ResultCodec.decode(stub().expunge(it.build())),
-                        expunged -> !expunged.expunged().isEmpty());
-        advance(result.modSeq());
-        return result;
+        return writes().expunge(uids);
     }
 
     @Override
     public void remove(UidSet uids) {
-        var request =
-                RemoveRequest.newBuilder()
-                        .setAccountId(accountId)
-                        .setMailboxId(mailbox.value())
-                        .setUidValidity(NumberCodec.encode(snapshot.status().uidValidity()))
-                        .setUids(UidSetCodec.encode(uids));
-        var _ =
-                calls.change(
-                        request,
-                        it ->
-                                AccountCalls.atUpgradedNode(() ->
-                                        Calls.within(
-                                                        CallLimits.CALL,
-                                                        MaildropsGrpc.newBlockingStub(channel))
-                                                .remove(it.build())));
+        writes().remove(snapshot.status().uidValidity(), uids);
     }
 
     @Override
     public Uidls uidls() {
-        var request = UidlsRequest.newBuilder().setAccountId(accountId).build();
-        List<Uidls> parts = new ArrayList<>();
-        calls.stream(
-                () -> {
-                    parts.clear();
-                    return Calls.within(CallLimits.STREAM, MaildropsGrpc.newBlockingV2Stub(channel))
-                            .uidls(request);
-                },
-                response -> parts.add(UidlsCodec.decode(response.getUidls())));
-        return Uidls.of(parts);
+        return reads().uidls();
     }
 
     /** Empty if the target is in the account of this mailbox. */
@@ -386,64 +251,19 @@ final class GrpcMailbox implements OpenMailbox {
 
     @Override
     public CopyResult copy(UidSet uids, MailboxName target) {
-        return across(target)
-                .map(it -> it.copy(uids))
-                .orElseGet(() -> transfer(uids, target, it -> ResultCodec.decode(stub().copy(it))));
+        return across(target).map(it -> it.copy(uids)).orElseGet(() -> writes().copy(uids, target));
     }
 
     @Override
     public CopyResult move(UidSet uids, MailboxName target) {
-        return across(target)
-                .map(it -> it.move(uids))
-                .orElseGet(() ->
-                        transfer(uids, target, it -> ResultCodec.decode(stub().move(asMove(it)))));
-    }
-
-    /** COPY or MOVE within the account. */
-    private CopyResult transfer(
-            UidSet uids, MailboxName target, Function<CopyRequest, CopyResult> call) {
-        var request =
-                CopyRequest.newBuilder()
-                        .setAccountId(accountId)
-                        .setMailboxId(mailbox.value())
-                        .setUids(UidSetCodec.encode(uids))
-                        .setTarget(view.toStored(target).value());
-        CopyResult result =
-                calls.change(
-                        request,
-                        it -> call.apply(it.build()),
-                        done -> !done.targetUids().isEmpty());
-        advance(result.modSeq());
-        return result;
-    }
-
-    /** Both requests have the same fields. */
-    private static MoveRequest asMove(CopyRequest copy) {
-        var move = MoveRequest.newBuilder();
-        var type = MoveRequest.getDescriptor();
-        copy.getAllFields()
-                .forEach((field, value) ->
-                        move.setField(type.findFieldByName(field.getName()), value));
-        return move.build();
+        return across(target).map(it -> it.move(uids)).orElseGet(() -> writes().move(uids, target));
     }
 
     @Override
     public AppendSession replace(Uid uid, MailboxName target) {
-        return across(target).map(it -> it.replace(uid)).orElseGet(() -> replaceHere(uid, target));
-    }
-
-    private AppendSession replaceHere(Uid uid, MailboxName target) {
-        var start =
-                AppendRequest.Start.newBuilder()
-                        .setAccountId(accountId)
-                        .setOpId(IdCodec.encode(calls.nextOpId()))
-                        .setMailbox(view.toStored(target).value())
-                        .setReplaced(
-                                AppendRequest.Replaced.newBuilder()
-                                        .setMailboxId(mailbox.value())
-                                        .setUid(NumberCodec.encode(uid)))
-                        .build();
-        return new GrpcAppend(account.id(), calls.append(channel, start));
+        return across(target)
+                .map(it -> it.replace(uid))
+                .orElseGet(() -> writes().replace(account.id(), uid, target));
     }
 
     @Override
@@ -462,15 +282,16 @@ final class GrpcMailbox implements OpenMailbox {
         return searches.thread(view.toStored(criteria), algorithm, progress);
     }
 
-    private MessagesBlockingStub stub() {
-        return Calls.within(CallLimits.CALL, MessagesGrpc.newBlockingStub(channel));
+    /** Created for each use, like {@link #writes}, so that an idle session does not hold it. */
+    private GrpcMessageReads reads() {
+        return new GrpcMessageReads(service, mailbox, this::advance);
     }
 
-    private MessagesBlockingV2Stub streams() {
-        return Calls.within(CallLimits.STREAM, MessagesGrpc.newBlockingV2Stub(channel));
+    private GrpcMessageWrites writes() {
+        return new GrpcMessageWrites(service, mailbox, this::advance);
     }
 
     private ChangesBlockingStub changesStub() {
-        return Calls.within(CallLimits.CALL, ChangesGrpc.newBlockingStub(channel));
+        return Calls.within(CallLimits.CALL, ChangesGrpc.newBlockingStub(service.channel()));
     }
 }

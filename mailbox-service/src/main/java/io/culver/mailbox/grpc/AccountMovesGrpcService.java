@@ -97,7 +97,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void holdAccount(
             HoldAccountRequest request, StreamObserver<HoldAccountResponse> response) {
-        boolean wasOpen = owners.hold(find(request.getLogin()));
+        boolean wasOpen = owners.statuses().hold(find(request.getLogin()));
         Unary.answer(response, HoldAccountResponse.newBuilder().setWasHeld(!wasOpen).build());
     }
 
@@ -108,12 +108,12 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
         if (request.getWasElsewhere()) {
             here.lives().takeBack(account);
         } else {
-            owners.release(account);
+            owners.statuses().release(account);
         }
         Unary.answer(
                 response,
                 ReleaseAccountResponse.newBuilder()
-                        .setFollows(owners.isFollowing(account))
+                        .setFollows(owners.statuses().isFollowing(account))
                         .build());
     }
 

@@ -81,8 +81,8 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         Actor actor = IdCodec.accountUse(request.getAccountId()).actor();
         MailboxDelta delta =
                 atLeast.equals(ModSeq.ZERO)
-                        ? owner.changesSince(mailbox, since, own, actor)
-                        : owner.changesUpTo(mailbox, since, own, atLeast, actor);
+                        ? owner.changes().ofMailbox(mailbox, since, own, actor)
+                        : owner.changes().ofMailboxUpTo(mailbox, since, own, atLeast, actor);
         // After the delta, so that the rights are not older than the changes that it includes.
         Rights rights = access.rights(request.getAccountId(), mailbox);
         var answer = SinceResponse.newBuilder();
@@ -105,7 +105,8 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
                 actor instanceof Actor.Owner
                         ? NumberCodec.modSeq(request.getAtLeast())
                         : owner.current().seq(); // their rights may have changed
-        AccountNews news = owner.news(NumberCodec.modSeq(request.getSince()), atLeast, actor);
+        AccountNews news =
+                owner.changes().news(NumberCodec.modSeq(request.getSince()), atLeast, actor);
         Unary.answer(response, NewsCodec.encode(news));
     }
 
@@ -114,6 +115,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         MailboxId mailbox = NumberCodec.mailboxId(request.getMailboxId());
         UidSet vanished =
                 owners.owner(access.toRead(request.getAccountId(), mailbox).account())
+                        .changes()
                         .vanishedSince(
                                 mailbox,
                                 NumberCodec.modSeq(request.getSince()),
@@ -127,7 +129,7 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
     public void announce(AnnounceRequest request, StreamObserver<AnnounceResponse> response) {
         AccountId account = IdCodec.accountId(request.getAccountId());
         ModSeq seq = NumberCodec.modSeq(request.getSeq());
-        boolean isWatched = owners.isListenedTo(account);
+        boolean isWatched = owners.listeners().isListenedTo(account);
         ChangeLine.of(account, seq)
                 .addKeyValue("watched", isWatched)
                 .log("Change received from another node");
@@ -158,8 +160,8 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         ModSeq since = NumberCodec.modSeq(request.getSince());
         Optional<NewContents> gained =
                 request.getKnownHash().isEmpty()
-                        ? Optional.of(owner.contentsToSearch(since))
-                        : owner.contentsSince(since, known(request));
+                        ? Optional.of(owner.changes().contentsToSearch(since))
+                        : owner.changes().contentsSince(since, known(request));
         if (gained.isEmpty()) {
             responses.onNext(OTHER_HISTORY);
             responses.onCompleted();

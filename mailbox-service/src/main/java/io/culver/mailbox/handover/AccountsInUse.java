@@ -33,7 +33,7 @@ public final class AccountsInUse {
 
     /** About how many accounts would cost other nodes a load or a read. */
     public int count() {
-        return Math.max(owners.recentlyUsed().size(), owners.listenedTo());
+        return Math.max(owners.recentlyUsed().size(), owners.listeners().listenedTo());
     }
 
     /** The accounts that these routes send to different nodes, by their node afterwards. */

@@ -167,9 +167,9 @@ public final class AccountWriter implements Arrival {
 
     private void removeAll(AccountId id) {
         if (store.accountLog().head(id).isPresent()) {
-            owners.close(id);
+            owners.statuses().close(id);
         }
-        owners.remove(id, () -> {});
+        owners.retention().remove(id, () -> {});
         var contents = new DeleteContents(store.messages(), store.blobs());
         unreserved.stream()
                 .mapToObj(EmailId::new)
@@ -233,7 +233,7 @@ public final class AccountWriter implements Arrival {
         AccountId id = account();
         finishWrites(); // the append makes them durable
         if (log == null) {
-            owners.close(id);
+            owners.statuses().close(id);
             log = new ArrivingLog(id, store.accountLog(), random);
         }
         log.append(entries);

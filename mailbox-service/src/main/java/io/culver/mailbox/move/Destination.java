@@ -85,7 +85,7 @@ public record Destination(
                         isFound.compareAndSet(
                                 false,
                                 it.entry().account().equals(id)
-                                        && owners.isWithinRetention(id, it.time())));
+                                        && owners.retention().isWithin(id, it.time())));
         return isFound.get();
     }
 }

@@ -19,7 +19,7 @@ record NamedContents(Roaring64Bitmap emails, ModSeq upTo) {
     /** Contents that were added after {@code since}; all if that is zero. */
     static NamedContents of(AccountOwner owner, ModSeq since) {
         if (since.isAfter(ModSeq.ZERO)) {
-            NewContents added = owner.contentsSince(since);
+            NewContents added = owner.changes().contentsSince(since);
             if (!added.isReset()) {
                 return new NamedContents(added.emails(), added.upTo());
             }

@@ -43,7 +43,8 @@ public record NodeNeighbours(
         try {
             return Survey.of(owners.peek(account));
         } catch (MailException failure) {
-            if (failure.error() == MailError.UNAVAILABLE && owners.isFollowing(account)) {
+            if (failure.error() == MailError.UNAVAILABLE
+                    && owners.statuses().isFollowing(account)) {
                 throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account is not open yet");
             }
             throw failure;

@@ -2,39 +2,27 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
-import io.culver.mailbox.domain.MailboxChanges;
 import io.culver.mailbox.domain.MailboxState;
-import io.culver.mailbox.domain.NewContents;
-import io.culver.mailbox.domain.NotifyEvents;
 import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
-import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
-import io.culver.model.AccountNews;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.EmailId;
-import io.culver.model.EntryHash;
-import io.culver.model.EntryId;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
 import io.culver.model.MailboxId;
-import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.Quota;
 import io.culver.model.Uid;
-import io.culver.model.UidSet;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * Keeps one account in this node's memory, answers most reads from memory, and commits changes to
@@ -44,17 +32,12 @@ public final class AccountOwner {
     private final AccountId account;
     private final OwnerEnvironment environment;
     private final DamagedAccounts damaged;
-    private final ResidentAccounts residents;
     private final AccountWeight weight;
     private final Timeline timeline;
     private final Checkpointer checkpointer;
-    private final CommitQueue queue;
-    private final EmailIds emailIds;
+    private final AccountRequests requests;
     private final CoalescedRead<Head> heads;
     private final RecentMessages recent = new RecentMessages();
-
-    /** Callers that wait for a commit. */
-    private final AtomicInteger executing = new AtomicInteger();
 
     AccountOwner(
             AccountId account,
@@ -65,14 +48,7 @@ public final class AccountOwner {
         this.account = account;
         this.environment = environment;
         this.damaged = damaged;
-        this.residents = residents;
         weight = new AccountWeight(() -> residents.weighed(this));
-        emailIds =
-                new EmailIds(
-                        it -> execute(newOp(), it),
-                        this::hasNoEmailIds,
-                        this::knownLives,
-                        environment.clock());
         timeline =
                 new Timeline(
                         account,
@@ -90,9 +66,15 @@ public final class AccountOwner {
         Committer committer = new Committer(account, environment);
         GroupCommit groups =
                 new GroupCommit(account, environment, timeline, committer, checkpointer);
-        queue =
-                new CommitQueue(
-                        environment.executor(), group -> groups.commit(withEmailIds(group)));
+        requests =
+                new AccountRequests(
+                        account,
+                        environment,
+                        damaged,
+                        residents,
+                        groups,
+                        this::hasNoEmailIds,
+                        this::knownLives);
     }
 
     public AccountId account() {
@@ -123,24 +105,6 @@ public final class AccountOwner {
         timeline.knownOutline().ifPresent(weight::weigh);
     }
 
-    private List<PendingRequest> withEmailIds(List<PendingRequest> group) {
-        if (group.size() == MailboxLimits.COMMIT_ENTRIES) {
-            return group;
-        }
-        List<PendingRequest> all = new ArrayList<>(group);
-        emailIds.nextReservation(it -> pending(Attempt.first(newOp()), new Actor.Owner(), it))
-                .ifPresent(all::add);
-        return all;
-    }
-
-    private OpId newOp() {
-        return new OpId(environment.newId());
-    }
-
-    private PendingRequest pending(Attempt attempt, Actor actor, Request request) {
-        return new PendingRequest(attempt, environment.clock().instant(), actor, request);
-    }
-
     /** Executes a request that is not a retry. See {@link #execute(Attempt, Request)}. */
     public Answer execute(OpId op, Request request) {
         return execute(Attempt.first(op), request);
@@ -160,16 +124,7 @@ public final class AccountOwner {
      *     may have been committed
      */
     public Answer execute(Attempt attempt, Actor actor, Request request) {
-        damaged.requireSound(account);
-        PendingRequest pending = pending(attempt, actor, request);
-        executing.incrementAndGet();
-        try {
-            queue.run(pending);
-            return damaged.watch(account, pending::await);
-        } finally {
-            executing.decrementAndGet();
-            residents.makeRoom();
-        }
+        return requests.execute(attempt, actor, request);
     }
 
     /**
@@ -194,19 +149,13 @@ public final class AccountOwner {
     }
 
     /** Executes several requests in this order, in one commit if possible. */
-    public void executeAll(List<Request> requests) {
-        damaged.requireSound(account);
-        List<PendingRequest> all =
-                requests.stream()
-                        .map(it -> pending(Attempt.first(newOp()), new Actor.Owner(), it))
-                        .toList();
-        all.forEach(queue::add);
-        all.forEach(it -> damaged.watch(account, it::await));
+    public void executeAll(List<Request> all) {
+        requests.executeAll(all);
     }
 
     /** The first of {@code count} unused email ids in a row, for contents that are to be stored. */
     public EmailId newEmailIds(int count) {
-        return emailIds.take(count);
+        return requests.newEmailIds(count);
     }
 
     /**
@@ -256,140 +205,9 @@ public final class AccountOwner {
         return damaged.watch(account, () -> timeline.loaded().state());
     }
 
-    /**
-     * The changes of a mailbox after {@code since}, up to now; {@code Gone} if it does not exist.
-     *
-     * @param own mod-sequence of a flag change by the caller's session; the result leaves out that
-     *     change
-     * @param actor for whom the changes are
-     */
-    public MailboxDelta changesSince(MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
-        return changes(upToDate(since), mailbox, since, own, actor);
-    }
-
-    /**
-     * The changes of a mailbox after {@code since}, up to {@code atLeast} or later. Does not read
-     * the store if this node has all these changes in memory.
-     */
-    public MailboxDelta changesUpTo(
-            MailboxId mailbox, ModSeq since, ModSeq own, ModSeq atLeast, Actor actor) {
-        LoadedAccount now = damaged.watch(account, timeline::loaded);
-        return atLeast.isAfter(now.seq()) || !now.history().reachesBackTo(since)
-                ? changesSince(mailbox, since, own, actor)
-                : changes(now, mailbox, since, own, actor);
-    }
-
-    private MailboxDelta changes(
-            LoadedAccount now, MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
-        return MailboxChanges.since(
-                now.state(), now.history(), mailbox, since, own, recent.of(mailbox), actor);
-    }
-
-    /**
-     * The events of all mailboxes after {@code since}, up to {@code atLeast} or later; up to now if
-     * {@code atLeast} is zero.
-     *
-     * @param actor for whom the events are
-     */
-    public AccountNews news(ModSeq since, ModSeq atLeast, Actor actor) {
-        LoadedAccount now = newsAt(since, atLeast);
-        return NotifyEvents.since(now.state(), now.history(), since, recent::of, actor);
-    }
-
-    private LoadedAccount newsAt(ModSeq since, ModSeq atLeast) {
-        if (since.equals(ModSeq.ZERO)) {
-            return damaged.watch(account, () -> timeline.catchUp(heads.read()));
-        }
-        LoadedAccount now = damaged.watch(account, timeline::loaded);
-        boolean suffices =
-                atLeast.isAfter(ModSeq.ZERO)
-                        && !atLeast.isAfter(now.seq())
-                        && now.history().reachesBackTo(since);
-        return suffices ? now : upToDate(since);
-    }
-
-    /**
-     * Those of the UIDs whose messages were expunged after {@code since}. If the log does not reach
-     * back that far, the result may contain other UIDs without a message. Can fail with {@code
-     * NO_SUCH_MAILBOX}.
-     */
-    public UidSet vanishedSince(MailboxId mailbox, ModSeq since, UidSet uids) {
-        LoadedAccount now = upToDate(since);
-        MailboxState state = now.state().requireMailbox(mailbox);
-        return MailboxChanges.vanished(state, now.history(), since, uids);
-    }
-
-    /**
-     * The contents added to the account after {@code since}; all contents if the log does not reach
-     * back that far.
-     */
-    public NewContents contentsSince(ModSeq since) {
-        return contents(upToDate(since), since);
-    }
-
-    /** As {@link #contentsSince(ModSeq)}, but all contents if the past is damaged. */
-    public NewContents contentsToSearch(ModSeq since) {
-        return contents(upToDateIfIntact(since), since);
-    }
-
-    /**
-     * The contents added to the account after {@code since}. Absent if the log does not have the
-     * entry {@code known}, as after a restored backup, or if that entry is damaged or no longer
-     * retained.
-     */
-    public Optional<NewContents> contentsSince(ModSeq since, EntryId known) {
-        LoadedAccount now = upToDateIfIntact(since);
-        return unlessDamaged(() -> hashOf(known.seq(), now), Optional::empty)
-                .filter(known.hash()::equals)
-                .map(_ -> contents(now, since));
-    }
-
-    /** Searches need no history, so they continue if only the past is damaged. */
-    private LoadedAccount upToDateIfIntact(ModSeq since) {
-        return unlessDamaged(
-                () -> upToDate(since),
-                () -> damaged.watch(account, () -> timeline.catchUp(heads.read())));
-    }
-
-    private static <T> T unlessDamaged(Supplier<T> read, Supplier<T> otherwise) {
-        try {
-            return read.get();
-        } catch (MailException failure) {
-            if (failure.error() != MailError.CORRUPTION) {
-                throw failure;
-            }
-            return otherwise.get();
-        }
-    }
-
-    private static NewContents contents(LoadedAccount now, ModSeq since) {
-        return NewContents.since(now.state(), now.head().hash(), now.history(), since);
-    }
-
-    /** Reads the store only if the entry is not in memory. */
-    private Optional<EntryHash> hashOf(ModSeq entry, LoadedAccount now) {
-        if (entry.isAfter(now.seq())) {
-            return Optional.empty();
-        }
-        return now.hashOf(entry)
-                .or(() ->
-                        damaged.watch(account, () -> timeline.reachingBackTo(entry)).hashOf(entry))
-                .or(() -> trimmedHash(entry));
-    }
-
-    private Optional<EntryHash> trimmedHash(ModSeq entry) {
-        Head head = timeline.head();
-        return damaged.watch(
-                account, head, () -> new PastReader(account, environment, head).hashOf(entry));
-    }
-
-    private LoadedAccount upToDate(ModSeq since) {
-        return damaged.watch(
-                account,
-                () -> {
-                    timeline.catchUp(heads.read());
-                    return timeline.reachingBackTo(since);
-                });
+    /** What has changed in the account since an earlier mod-sequence. */
+    public AccountChanges changes() {
+        return new AccountChanges(account, environment, damaged, timeline, heads, recent);
     }
 
     /** The account as it was at this time. Fails as {@link #replay}. */
@@ -444,7 +262,7 @@ public final class AccountOwner {
 
     /** The number of requests that wait for a commit. */
     int waiting() {
-        return queue.size();
+        return requests.waiting();
     }
 
     /** The approximate heap size of the account, in octets. */
@@ -458,7 +276,7 @@ public final class AccountOwner {
 
     /** Whether callers wait for a load or a commit, and so keep the account on the heap. */
     boolean isBusy() {
-        return executing.get() > 0 || timeline.isLoading();
+        return requests.isExecuting() || timeline.isLoading();
     }
 
     /** Whether a checkpoint would make the next load quicker. */
@@ -487,7 +305,7 @@ public final class AccountOwner {
      * and the outline.
      */
     void close(Duration patience) {
-        queue.close(patience);
+        requests.close(patience);
         checkpointer.checkpoint(1);
         outlineWrite().ifPresent(Runnable::run);
     }

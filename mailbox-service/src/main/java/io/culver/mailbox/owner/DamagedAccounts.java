@@ -161,6 +161,12 @@ final class DamagedAccounts {
         return head(account, logs::head, Function.identity());
     }
 
+    /** As {@link #head}, but fails with {@code NO_SUCH_ACCOUNT} if the account has no log. */
+    Head requireHead(AccountId account) {
+        return head(account)
+                .orElseThrow(() -> new MailException(MailError.NO_SUCH_ACCOUNT, "No such account"));
+    }
+
     /** As {@link #head(AccountId)}, with the outline. */
     Optional<OutlinedHead> outlinedHead(AccountId account) {
         return head(account, logs::outlinedHead, OutlinedHead::head);

@@ -130,7 +130,7 @@ public final class TextAnswers {
         if (maybe.isEmpty()) {
             return maybe;
         }
-        NewContents added = owners.owner(account).contentsToSearch(indexed);
+        NewContents added = owners.owner(account).changes().contentsToSearch(indexed);
         return maybe.stream().filter(it -> added.emails().contains(it.value())).toList();
     }
 

@@ -75,7 +75,7 @@ public final class AccountLives {
      * an earlier node runs or the account is too busy. Fails unless the account accepts changes.
      */
     public void resync(AccountId account) {
-        owners.requireOpen(account);
+        owners.statuses().requireOpen(account);
         if (!tryToBeginInUse(account)) {
             renewOnly(account);
         }
@@ -85,8 +85,8 @@ public final class AccountLives {
     public void takeBack(AccountId account) {
         // While it is held, a failure leaves a state from which the call can be repeated.
         boolean needsRenewal =
-                owners.status(account) == Head.Status.MOVING && !tryToBeginInUse(account);
-        owners.release(account);
+                owners.statuses().of(account) == Head.Status.MOVING && !tryToBeginInUse(account);
+        owners.statuses().release(account);
         if (needsRenewal) {
             renewOnly(account);
         }

@@ -78,8 +78,8 @@ public final class AccountLogLifecycle implements MailLifecycle {
 
     @Override
     public void discard(AccountId account) {
-        owners.close(account);
-        owners.remove(account, () -> {});
+        owners.statuses().close(account);
+        owners.retention().remove(account, () -> {});
     }
 
     /**
@@ -122,12 +122,12 @@ public final class AccountLogLifecycle implements MailLifecycle {
 
     @Override
     public void close(AccountId account) {
-        owners.close(account);
+        owners.statuses().close(account);
     }
 
     @Override
     public void open(AccountId account) {
-        owners.open(account);
+        owners.statuses().open(account);
     }
 
     @Override
@@ -137,16 +137,16 @@ public final class AccountLogLifecycle implements MailLifecycle {
 
     @Override
     public void deleteContents(AccountId account) {
-        owners.removeContents(account);
+        owners.retention().removeContents(account);
     }
 
     @Override
     public Instant removedSoon(AccountId account) {
-        return owners.removedSoon(account);
+        return owners.retention().removedSoon(account);
     }
 
     @Override
     public boolean isWithinRetention(AccountId account, Instant deleted) {
-        return owners.isWithinRetention(account, deleted);
+        return owners.retention().isWithin(account, deleted);
     }
 }

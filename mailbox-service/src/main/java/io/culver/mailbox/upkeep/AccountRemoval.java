@@ -43,7 +43,7 @@ public final class AccountRemoval {
 
     /** Whether the retention of the account has ended. */
     boolean isDue(Deletion deletion) {
-        return owners.isBeyondRetention(deletion.entry().account(), deletion.time());
+        return owners.retention().isBeyond(deletion.entry().account(), deletion.time());
     }
 
     /**
@@ -56,7 +56,7 @@ public final class AccountRemoval {
         AccountId account = deletion.entry().account();
         copies.drop(account, Optional.empty());
         if (copies.find(account).version().isEmpty()) {
-            owners.remove(account, pause);
+            owners.retention().remove(account, pause);
             uidls.deleteAll(account);
             retentions.delete(account);
             expiries.delete(account);

@@ -76,7 +76,7 @@ public final class MailSettings {
     }
 
     /**
-     * Sets how long the past of an account is kept, as {@link AccountOwners#setRetention} does.
+     * Sets how long the past of an account is kept, as {@code AccountRetention.setPeriod} does.
      * Fails with {@code NO_SUCH_ACCOUNT}; {@code INVALID} if the period is too long.
      */
     public void setRetention(LoginName login, Optional<Duration> period) {
@@ -85,7 +85,7 @@ public final class MailSettings {
                     MailError.INVALID,
                     "The retention can be at most %d days".formatted(RETENTION_MAX.toDays()));
         }
-        owners.setRetention(accounts.find(login), period);
+        owners.retention().setPeriod(accounts.find(login), period);
     }
 
     /** The numbers that an account has reached. Fails with {@code NO_SUCH_ACCOUNT}. */
@@ -95,7 +95,7 @@ public final class MailSettings {
 
     /** How long the past of this account is kept. */
     public Duration retention(AccountId account) {
-        return owners.retention(account);
+        return owners.retention().period(account);
     }
 
     /**
@@ -144,6 +144,6 @@ public final class MailSettings {
 
     /** Whether a move has held the account. */
     public boolean isHeld(AccountId account) {
-        return owners.status(account) == Head.Status.MOVING;
+        return owners.statuses().of(account) == Head.Status.MOVING;
     }
 }

@@ -60,7 +60,7 @@ public final class Announcements {
      */
     public static Announcements begin(AccountOwners owners, Peers peers, Executor threads) {
         var announcements = new Announcements(peers, threads);
-        owners.onEveryChange(announcements::changed);
+        owners.listeners().onEveryChange(announcements::changed);
         peers.onMove(() -> announcements.last.asMap().forEach(announcements::announce));
         return announcements;
     }

@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountListeners;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.MailboxId;
@@ -55,10 +56,10 @@ public final class Watch implements AutoCloseable {
 
     /** A watched account, and the last change that was announced. */
     private static final class Followed {
-        private final AccountOwners.Listening listening;
+        private final AccountListeners.Listening listening;
         private ModSeq announced;
 
-        private Followed(AccountOwners.Listening listening, ModSeq announced) {
+        private Followed(AccountListeners.Listening listening, ModSeq announced) {
             this.listening = listening;
             this.announced = announced;
         }
@@ -116,11 +117,14 @@ public final class Watch implements AutoCloseable {
         schedule.add(account, this);
     }
 
-    private AccountOwners.Listening listen(AccountId account) {
-        return owners.listen(
-                account,
-                (seq, mailboxes) ->
-                        note(new Notice.Changed(account, seq, mailboxes, System.nanoTime())));
+    private AccountListeners.Listening listen(AccountId account) {
+        return owners.listeners()
+                .listen(
+                        account,
+                        (seq, mailboxes) ->
+                                note(
+                                        new Notice.Changed(
+                                                account, seq, mailboxes, System.nanoTime())));
     }
 
     /** The last change of the account that was announced; absent if it is not watched. */

@@ -183,7 +183,7 @@ class MailExpiryTest {
     @Test
     void anAccountThatIsBeingMovedIsLeftAlone() {
         node.append("Junk", "one");
-        node.owners.hold(rig.account);
+        node.owners.statuses().hold(rig.account);
 
         assertEquals(0, after(11));
     }

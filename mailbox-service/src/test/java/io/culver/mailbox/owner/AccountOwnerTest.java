@@ -259,12 +259,13 @@ class AccountOwnerTest {
         AccountOwner owner = node.owner(OwnerRig.ACCOUNT);
         owner.current();
         var listening =
-                node.listen(
-                        OwnerRig.ACCOUNT,
-                        (seq, mailboxes) -> {
-                            heard.add(seq);
-                            changed.addAll(mailboxes);
-                        });
+                node.listeners()
+                        .listen(
+                                OwnerRig.ACCOUNT,
+                                (seq, mailboxes) -> {
+                                    heard.add(seq);
+                                    changed.addAll(mailboxes);
+                                });
         rig.create(owner, "a");
         rig.create(rig.owner(), "b");
         owner.current();
@@ -278,11 +279,12 @@ class AccountOwnerTest {
     @Test
     void aFailingListenerDoesNotAffectTheChange() {
         AccountOwners node = rig.node();
-        node.listen(
-                OwnerRig.ACCOUNT,
-                (_, _) -> {
-                    throw new IllegalStateException("a bug");
-                });
+        node.listeners()
+                .listen(
+                        OwnerRig.ACCOUNT,
+                        (_, _) -> {
+                            throw new IllegalStateException("a bug");
+                        });
 
         rig.create(node.owner(OwnerRig.ACCOUNT), "a");
 
@@ -359,7 +361,7 @@ class AccountOwnerTest {
         owner.claimRecent(owner.current().mailbox(new MailboxName("a")).orElseThrow());
         rig.append(owner, "a", 1);
         MailboxId a = id(owner, "a");
-        MailboxDelta news = owner.changesSince(a, before, ModSeq.ZERO, new Actor.Owner());
+        MailboxDelta news = owner.changes().ofMailbox(a, before, ModSeq.ZERO, new Actor.Owner());
 
         assertEquals(news.withRecentFrom(new Uid(3)), owner.claimRecent(a, news));
         assertEquals(news.withRecentFrom(new Uid(4)), owner.claimRecent(a, news));
@@ -453,14 +455,15 @@ class AccountOwnerTest {
         AccountOwner next = rig.owner();
 
         MailboxDelta delta =
-                next.changesSince(id(next, "a"), before, ModSeq.ZERO, new Actor.Owner());
+                next.changes().ofMailbox(id(next, "a"), before, ModSeq.ZERO, new Actor.Owner());
 
         assertEquals(uids(3, 5), ((MailboxDelta.Changed) delta).appeared());
-        assertEquals(3, next.contentsSince(before).emails().getLongCardinality());
-        assertEquals(false, next.contentsSince(before).isReset());
+        assertEquals(3, next.changes().contentsSince(before).emails().getLongCardinality());
+        assertEquals(false, next.changes().contentsSince(before).isReset());
         assertEquals(
                 new MailboxDelta.Gone(),
-                next.changesSince(new MailboxId(99), before, ModSeq.ZERO, new Actor.Owner()));
+                next.changes()
+                        .ofMailbox(new MailboxId(99), before, ModSeq.ZERO, new Actor.Owner()));
     }
 
     /** For example, a search index may have been written before a backup was restored. */
@@ -480,12 +483,17 @@ class AccountOwnerTest {
     private void assertKnowsOnly(EntryId known, AccountOwner owner) {
         ModSeq since = known.seq();
         assertEquals(
-                3, owner.contentsSince(since, known).orElseThrow().emails().getLongCardinality());
+                3,
+                owner.changes()
+                        .contentsSince(since, known)
+                        .orElseThrow()
+                        .emails()
+                        .getLongCardinality());
         EntryId last = rig.lastEntry();
-        assertTrue(owner.contentsSince(since, last).isPresent());
+        assertTrue(owner.changes().contentsSince(since, last).isPresent());
         var other = new EntryId(since, last.hash());
-        assertEquals(Optional.empty(), owner.contentsSince(since, other));
+        assertEquals(Optional.empty(), owner.changes().contentsSince(since, other));
         var later = new EntryId(last.seq().next(), last.hash());
-        assertEquals(Optional.empty(), owner.contentsSince(since, later));
+        assertEquals(Optional.empty(), owner.changes().contentsSince(since, later));
     }
 }

@@ -87,7 +87,7 @@ class AccountRemovalTest {
     }
 
     private void delete() {
-        rig.node().close(OwnerRig.ACCOUNT);
+        rig.node().statuses().close(OwnerRig.ACCOUNT);
         assertTrue(rig.store().accounts().directory().delete(LOGIN, clock.instant()));
     }
 
@@ -124,7 +124,7 @@ class AccountRemovalTest {
         var rounds =
                 new SweepRounds(
                         rig.store().accounts().directory(),
-                        node::sweep,
+                        node.retention()::sweep,
                         rig.removals(node),
                         Peers.NONE,
                         clock,
@@ -237,7 +237,7 @@ class AccountRemovalTest {
     void doesNotRemoveRestoredAccounts() {
         fill();
         delete();
-        rig.node().open(OwnerRig.ACCOUNT);
+        rig.node().statuses().open(OwnerRig.ACCOUNT);
         clock.advance(Duration.ofDays(15));
 
         round();
@@ -251,10 +251,11 @@ class AccountRemovalTest {
         AccountOwners node = rig.node();
         var first = new DirectoryEntry(LOGIN, OwnerRig.ACCOUNT, new PasswordHash("$x$"));
         Set<AccountId> made = ConcurrentHashMap.newKeySet();
-        node.onEveryChange((account, _) -> {
-            made.add(account);
-            rig.store().accounts().directory().add(first);
-        });
+        node.listeners()
+                .onEveryChange((account, _) -> {
+                    made.add(account);
+                    rig.store().accounts().directory().add(first);
+                });
         try (var passwords =
                 new Passwords(clock, new Random(6), DataSize.ofKibibytes(8), 1, rig.meters())) {
             var accounts =

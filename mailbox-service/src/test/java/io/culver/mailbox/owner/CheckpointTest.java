@@ -278,13 +278,13 @@ class CheckpointTest {
         var a = next.current().mailboxes().iterator().next();
 
         assertTrue(
-                next.changesSince(a.id(), new ModSeq(5), ModSeq.ZERO, new Actor.Owner())
+                next.changes().ofMailbox(a.id(), new ModSeq(5), ModSeq.ZERO, new Actor.Owner())
                         instanceof MailboxDelta.Reset,
                 "the log does not reach back");
-        assertTrue(next.contentsSince(new ModSeq(5)).isReset());
+        assertTrue(next.changes().contentsSince(new ModSeq(5)).isReset());
         assertEquals(
                 a.messages().count(),
-                next.contentsSince(new ModSeq(5)).emails().getLongCardinality());
+                next.changes().contentsSince(new ModSeq(5)).emails().getLongCardinality());
     }
 
     @Test

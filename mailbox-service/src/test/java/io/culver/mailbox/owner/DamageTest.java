@@ -225,13 +225,13 @@ class DamageTest {
         eventually(() -> log().head(OwnerRig.ACCOUNT).flatMap(Head::checkpoint).isPresent());
         log().entries = it -> replace(it, 1, flipped(it.get(1).entry()));
         AccountOwner reader = rig.owner();
-        assertCorrupt(() -> reader.contentsSince(ModSeq.ZERO));
+        assertCorrupt(() -> reader.changes().contentsSince(ModSeq.ZERO));
 
         assertEquals(
                 5 + CheckpointLimits.TAIL_ENTRIES,
-                reader.contentsToSearch(ModSeq.ZERO).emails().getLongCardinality());
+                reader.changes().contentsToSearch(ModSeq.ZERO).emails().getLongCardinality());
         var damaged = new EntryId(new ModSeq(2), new EntryHash(new UUID(1, 2)));
-        assertEquals(Optional.empty(), reader.contentsSince(new ModSeq(1), damaged));
+        assertEquals(Optional.empty(), reader.changes().contentsSince(new ModSeq(1), damaged));
     }
 
     /** Two nodes have committed different entries with the same number. */
@@ -311,8 +311,8 @@ class DamageTest {
         AccountOwner reader = rig.owner();
         MailboxState a = reader.current().mailboxes().iterator().next();
 
-        assertCorrupt(
-                () -> reader.changesSince(a.id(), new ModSeq(2), ModSeq.ZERO, new Actor.Owner()));
+        assertCorrupt(() ->
+                reader.changes().ofMailbox(a.id(), new ModSeq(2), ModSeq.ZERO, new Actor.Owner()));
         assertEquals(5, reader.current().mailboxes().iterator().next().messages().count());
         assertCorrupt(() -> rig.append(reader, "a", 1));
     }
@@ -345,11 +345,11 @@ class DamageTest {
         rig.with(Clock.offset(Clock.systemUTC(), Duration.ofDays(15)));
         Head before = log().head(OwnerRig.ACCOUNT).orElseThrow();
         AccountOwners node = rig.node();
-        node.sweep(OwnerRig.ACCOUNT);
+        node.retention().sweep(OwnerRig.ACCOUNT);
 
         assertEquals(1, damagedAccounts());
         assertEquals(before.with(Head.Status.FROZEN), log().head(OwnerRig.ACCOUNT).orElseThrow());
-        assertFalse(node.sweep(OwnerRig.ACCOUNT));
+        assertFalse(node.retention().sweep(OwnerRig.ACCOUNT));
     }
 
     @Test
@@ -396,7 +396,7 @@ class DamageTest {
                 it -> {
                     log().entries = UnaryOperator.identity();
                     log().freeze(OwnerRig.ACCOUNT);
-                    assertFalse(node.sweep(OwnerRig.ACCOUNT));
+                    assertFalse(node.retention().sweep(OwnerRig.ACCOUNT));
                     return it;
                 };
         assertEquals(List.of(), node.verify(OwnerRig.ACCOUNT).differences());
@@ -453,7 +453,7 @@ class DamageTest {
         assertThrows(MailException.class, () -> rig.node().verify(OwnerRig.ACCOUNT));
         assertThrows(
                 MailException.class, () -> rig.owner().replay(Optional.empty(), (_, _, _) -> true));
-        rig.node().sweep(OwnerRig.ACCOUNT);
+        rig.node().retention().sweep(OwnerRig.ACCOUNT);
         log().entries = UnaryOperator.identity();
 
         rig.append(rig.owner(), "a", 1);

@@ -112,7 +112,9 @@ class FlippedBitsTest {
         Map<MailboxId, Object> changes = new HashMap<>();
         for (MailboxId it : mailboxes) {
             changes.put(
-                    it, ask(() -> owner.changesSince(it, since, ModSeq.ZERO, new Actor.Owner())));
+                    it,
+                    ask(() ->
+                            owner.changes().ofMailbox(it, since, ModSeq.ZERO, new Actor.Owner())));
         }
         return new Answers(ask(owner::current), changes);
     }

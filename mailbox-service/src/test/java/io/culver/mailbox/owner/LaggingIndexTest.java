@@ -68,7 +68,7 @@ class LaggingIndexTest {
     }
 
     private static void assertContents(int count, AccountOwner owner, ModSeq since) {
-        NewContents added = owner.contentsSince(since);
+        NewContents added = owner.changes().contentsSince(since);
         assertFalse(added.isReset());
         assertEquals(count, added.emails().getLongCardinality());
     }

@@ -130,7 +130,7 @@ class LivesTest {
             assertEquals(3 + i, rig.owner().at(times.get(i)).messageCount());
         }
         clock.advance(Duration.ofDays(30));
-        assertTrue(node.sweep(ACCOUNT));
+        assertTrue(node.retention().sweep(ACCOUNT));
         append(1);
         assertSound();
         assertEquals(4 + times.size(), rig.owner().current().messageCount());
@@ -144,7 +144,7 @@ class LivesTest {
 
         assertEquals(
                 new MailboxDelta.Gone(),
-                owner().changesSince(inbox, before.seq(), ModSeq.ZERO, new Actor.Owner()));
+                owner().changes().ofMailbox(inbox, before.seq(), ModSeq.ZERO, new Actor.Owner()));
         assertTrue(owner().current().lives().skip(before.seq().next()));
     }
 
@@ -160,18 +160,18 @@ class LivesTest {
         assertEquals(
                 owner().current().seq(),
                 node.follow(ACCOUNT, foreign.seq(), Optional.of(foreign), (_, _, _) -> true).seq());
-        assertEquals(Head.Status.OPEN, node.status(ACCOUNT));
+        assertEquals(Head.Status.OPEN, node.statuses().of(ACCOUNT));
     }
 
     /** The skipped email ids would take years. */
     @Test
     void aDeletedAccountBeginsALifeAndIsRemovedWithoutTheSkippedIds() {
-        node.close(ACCOUNT);
+        node.statuses().close(ACCOUNT);
         var _ = lives.begin(ACCOUNT, Optional.empty());
         assertTrue(rig.log().head(ACCOUNT).orElseThrow().isClosed());
 
         var batches = new AtomicInteger();
-        node.remove(ACCOUNT, () -> assertTrue(batches.incrementAndGet() < 100));
+        node.retention().remove(ACCOUNT, () -> assertTrue(batches.incrementAndGet() < 100));
         assertEquals(Optional.empty(), rig.log().head(ACCOUNT));
     }
 

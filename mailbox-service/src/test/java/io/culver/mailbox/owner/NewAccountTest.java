@@ -62,7 +62,7 @@ class NewAccountTest {
             var _ = rig.create(node.owner(ada), "mailbox " + i);
         }
         Eventually.eventually(() -> rig.log().head(ada).orElseThrow().checkpoint().isPresent());
-        node.close(ada);
+        node.statuses().close(ada);
         assertEquals(settings, rig.mail(node).quotaSettings(ada));
     }
 

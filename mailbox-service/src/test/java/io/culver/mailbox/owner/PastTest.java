@@ -141,12 +141,12 @@ class PastTest {
         changeRandomly(new Random(5), 8);
         AccountOwner owner = rig.owner();
         assertTrue(rig.log().head(OwnerRig.ACCOUNT).orElseThrow().floor().isAfter(since));
-        assertTrue(owner.contentsSince(since, known).orElseThrow().isReset());
+        assertTrue(owner.changes().contentsSince(since, known).orElseThrow().isReset());
         var other = new EntryId(since, rig.lastEntry().hash());
-        assertEquals(Optional.empty(), owner.contentsSince(since, other));
+        assertEquals(Optional.empty(), owner.changes().contentsSince(since, other));
 
         changeRandomly(new Random(6), 16);
-        assertEquals(Optional.empty(), rig.owner().contentsSince(since, known));
+        assertEquals(Optional.empty(), rig.owner().changes().contentsSince(since, known));
     }
 
     private boolean tailIsShort(AccountOwner owner) {

@@ -344,7 +344,7 @@ class RestoreMailTest {
 
         past.undelete(OwnerRig.ACCOUNT, ANY, INTO);
 
-        var news = owner().contentsSince(indexed);
+        var news = owner().changes().contentsSince(indexed);
         assertFalse(news.isReset());
         assertEquals(3, news.emails().getLongCardinality());
     }

@@ -43,7 +43,7 @@ class RetentionTest {
                     .bounded(new LogBounds(512, 1024, 0));
 
     private void set(Duration period) {
-        rig.node().setRetention(OwnerRig.ACCOUNT, Optional.of(period));
+        rig.node().retention().setPeriod(OwnerRig.ACCOUNT, Optional.of(period));
     }
 
     /** Each day something changes, and a checkpoint is written. */
@@ -123,10 +123,10 @@ class RetentionTest {
 
         set(Duration.ofDays(3));
         assertNotKept(then);
-        assertFalse(rig.node().sweep(OwnerRig.ACCOUNT), "mail may be being restored");
+        assertFalse(rig.node().retention().sweep(OwnerRig.ACCOUNT), "mail may be being restored");
         assertTrue(isStored(email));
         clock.advance(RetentionLimits.SWEEP_DELAY);
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
         assertFalse(isStored(email));
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
     }
@@ -141,9 +141,9 @@ class RetentionTest {
         days(5);
         set(Duration.ZERO);
         clock.advance(Duration.ofMinutes(1));
-        rig.node().setRetention(OwnerRig.ACCOUNT, Optional.empty());
+        rig.node().retention().setPeriod(OwnerRig.ACCOUNT, Optional.empty());
         clock.advance(RetentionLimits.SWEEP_DELAY);
-        assertFalse(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertFalse(rig.node().retention().sweep(OwnerRig.ACCOUNT));
         assertTrue(isStored(email));
         Instant upload = clock.instant().minus(Duration.ofDays(5)).minus(Duration.ofHours(2));
         assertTrue(rig.owner().at(upload).mailbox(A).isPresent());
@@ -196,11 +196,11 @@ class RetentionTest {
         set(Duration.ofDays(30));
         Instant deletion = clock.instant();
         clock.advance(Duration.ofDays(30));
-        assertTrue(rig.node().isWithinRetention(OwnerRig.ACCOUNT, deletion));
+        assertTrue(rig.node().retention().isWithin(OwnerRig.ACCOUNT, deletion));
         clock.advance(Duration.ofSeconds(1));
-        assertFalse(rig.node().isWithinRetention(OwnerRig.ACCOUNT, deletion));
-        assertFalse(rig.node().isBeyondRetention(OwnerRig.ACCOUNT, deletion));
+        assertFalse(rig.node().retention().isWithin(OwnerRig.ACCOUNT, deletion));
+        assertFalse(rig.node().retention().isBeyond(OwnerRig.ACCOUNT, deletion));
         clock.advance(RetentionLimits.SWEEP_DELAY);
-        assertTrue(rig.node().isBeyondRetention(OwnerRig.ACCOUNT, deletion));
+        assertTrue(rig.node().retention().isBeyond(OwnerRig.ACCOUNT, deletion));
     }
 }

@@ -104,15 +104,15 @@ class SnapshotsTest {
                 installed(account).retained().archives().stream()
                         .map(RetainedPast.Archive::id)
                         .toList();
-        assertTrue(account.rig.node().sweep(ACCOUNT));
+        assertTrue(account.rig.node().retention().sweep(ACCOUNT));
         assertTrue(!past.isEmpty() && objects.list(ACCOUNT).containsAll(past));
-        assertFalse(account.rig.node().sweep(ACCOUNT));
+        assertFalse(account.rig.node().retention().sweep(ACCOUNT));
         account.clock.advance(BackupLimits.OBJECT_DELAY);
-        assertTrue(account.rig.node().sweep(ACCOUNT));
+        assertTrue(account.rig.node().retention().sweep(ACCOUNT));
         assertTrue(Collections.disjoint(objects.list(ACCOUNT), past));
         assertEquals(installed(account).named(), Set.copyOf(objects.list(ACCOUNT)));
         account.clock.advance(Duration.ofDays(1));
-        assertFalse(account.rig.node().sweep(ACCOUNT));
+        assertFalse(account.rig.node().retention().sweep(ACCOUNT));
     }
 
     private static InstalledCheckpoint installed(RecordedAccount account) {

@@ -127,7 +127,7 @@ class SweepRoundsTest {
                 };
         new SweepRounds(
                         rig.store().accounts().directory(),
-                        node::sweep,
+                        node.retention()::sweep,
                         rig.removals(node),
                         peers,
                         clock,

@@ -142,7 +142,7 @@ class SweeperTest {
         for (int day = 0; day < 32; day++) {
             clock.advance(Duration.ofDays(1));
             rig.append(node.owner(OwnerRig.ACCOUNT), B.value(), 1);
-            var _ = node.sweep(OwnerRig.ACCOUNT);
+            var _ = node.retention().sweep(OwnerRig.ACCOUNT);
         }
 
         assertTrue(!isStored(0));
@@ -235,17 +235,17 @@ class SweeperTest {
     void sweepsIdleAccountsOnce(boolean isCheckpointed) {
         EmailId gone = expungedInAnIdleAccount(isCheckpointed);
         clock.advance(Duration.ofDays(14));
-        assertFalse(rig.node().sweep(OwnerRig.ACCOUNT), "within the retention");
+        assertFalse(rig.node().retention().sweep(OwnerRig.ACCOUNT), "within the retention");
         assertTrue(isStored(0) && isKnown(gone));
         clock.advance(Duration.ofHours(2));
 
         AccountOwners node = rig.node();
-        assertTrue(node.sweep(OwnerRig.ACCOUNT));
+        assertTrue(node.retention().sweep(OwnerRig.ACCOUNT));
 
         assertTrue(!isStored(0) && !isKnown(gone));
         assertTrue(isStored(1));
-        assertFalse(node.sweep(OwnerRig.ACCOUNT), "again on the same node");
-        assertFalse(rig.node().sweep(OwnerRig.ACCOUNT), "again on another");
+        assertFalse(node.retention().sweep(OwnerRig.ACCOUNT), "again on the same node");
+        assertFalse(rig.node().retention().sweep(OwnerRig.ACCOUNT), "again on another");
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
     }
 
@@ -260,7 +260,7 @@ class SweeperTest {
         ObjectId orphan = new ObjectId(new UUID(5, 5));
         snapshots.put(OwnerRig.ACCOUNT, orphan, Octets.EMPTY);
         clock.advance(Duration.ofDays(15));
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
 
         assertFalse(snapshots.list(OwnerRig.ACCOUNT).contains(orphan));
         assertTrue(stored().named().containsAll(snapshots.list(OwnerRig.ACCOUNT)));
@@ -287,7 +287,7 @@ class SweeperTest {
                     }
                 });
         clock.advance(Duration.ofDays(15));
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
 
         assertTrue(snapshots.list(OwnerRig.ACCOUNT).contains(next));
     }
@@ -304,9 +304,9 @@ class SweeperTest {
                     }
                 });
         clock.advance(Duration.ofDays(15));
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
 
-        assertFalse(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertFalse(rig.node().retention().sweep(OwnerRig.ACCOUNT));
     }
 
     /** A damaged content neither freezes the account nor prevents the deletion of others. */
@@ -330,9 +330,9 @@ class SweeperTest {
                                 meta.preview()));
         clock.advance(Duration.ofDays(15));
         AccountOwners node = rig.node();
-        assertTrue(node.sweep(OwnerRig.ACCOUNT));
+        assertTrue(node.retention().sweep(OwnerRig.ACCOUNT));
 
-        assertFalse(node.sweep(OwnerRig.ACCOUNT));
+        assertFalse(node.retention().sweep(OwnerRig.ACCOUNT));
         assertTrue(isStored(0));
         append(node.owner(OwnerRig.ACCOUNT), A);
     }
@@ -348,11 +348,11 @@ class SweeperTest {
         assertTrue(!retained().bases().isEmpty() && !retained().archives().isEmpty());
         clock.advance(Duration.ofDays(15));
         AccountOwners node = rig.node();
-        assertTrue(node.sweep(OwnerRig.ACCOUNT));
+        assertTrue(node.retention().sweep(OwnerRig.ACCOUNT));
 
         assertEquals(List.of(), retained().bases());
         assertEquals(List.of(), retained().archives());
-        assertFalse(node.sweep(OwnerRig.ACCOUNT));
+        assertFalse(node.retention().sweep(OwnerRig.ACCOUNT));
         var idle = clock.instant();
         var then = node.owner(OwnerRig.ACCOUNT).current();
         days(3);
@@ -375,12 +375,14 @@ class SweeperTest {
         clock.advance(Duration.ofDays(15));
         AccountOwners one = rig.node();
         AccountOwners other = rig.node();
-        Thread first = Thread.startVirtualThread(() -> one.sweep(OwnerRig.ACCOUNT));
-        other.sweep(OwnerRig.ACCOUNT);
+        Thread first = Thread.startVirtualThread(() -> one.retention().sweep(OwnerRig.ACCOUNT));
+        other.retention().sweep(OwnerRig.ACCOUNT);
         join(first);
 
         assertTrue(!isStored(0) && isStored(1));
-        assertFalse(one.sweep(OwnerRig.ACCOUNT) || other.sweep(OwnerRig.ACCOUNT));
+        assertFalse(
+                one.retention().sweep(OwnerRig.ACCOUNT)
+                        || other.retention().sweep(OwnerRig.ACCOUNT));
         append(one.owner(OwnerRig.ACCOUNT), A);
         append(other.owner(OwnerRig.ACCOUNT), A);
         assertEquals(List.of(), rig.node().verify(OwnerRig.ACCOUNT).differences());
@@ -403,7 +405,7 @@ class SweeperTest {
         assertTrue(isStored(1));
 
         clock.advance(Duration.ofDays(15));
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
 
         assertTrue(!isStored(1) && !isKnown(part));
         assertTrue(isStored(0) && isKnown(whole));
@@ -433,7 +435,7 @@ class SweeperTest {
         assertTrue(isStored(1) && !isKnown(part));
 
         clock.advance(Duration.ofDays(15));
-        assertTrue(rig.node().sweep(OwnerRig.ACCOUNT));
+        assertTrue(rig.node().retention().sweep(OwnerRig.ACCOUNT));
 
         assertFalse(isStored(1));
         assertTrue(isStored(0) && isKnown(whole));

@@ -184,7 +184,7 @@ class SpamLearningTest {
         first.move("INBOX", "Junk");
         first.expunge("Junk");
         rig.clock.advance(Duration.ofDays(15));
-        assertTrue(first.owners.sweep(rig.account));
+        assertTrue(first.owners.retention().sweep(rig.account));
         first.append("INBOX", "new");
         first.move("INBOX", "Junk");
 
@@ -214,7 +214,7 @@ class SpamLearningTest {
         JunkRig.Node first = rig.unstartedNode();
         first.append("INBOX", "one");
         first.move("INBOX", "Junk");
-        first.owners.close(rig.account);
+        first.owners.statuses().close(rig.account);
 
         rig.node();
 

@@ -128,7 +128,7 @@ public abstract class OriginContract extends AccountContract {
         checkpoint();
         clock.advance(Duration.ofDays(15));
         String last = change(owner, PHONE);
-        assertTrue(node().sweep(account()));
+        assertTrue(node().retention().sweep(account()));
 
         assertEquals(Map.of(last, PHONE), recorded(Optional.empty()));
         assertFalse(recorded(Optional.empty()).containsKey(first));

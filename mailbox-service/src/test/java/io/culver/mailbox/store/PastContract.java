@@ -135,7 +135,7 @@ public abstract class PastContract extends AccountContract {
     @Test
     void restoresExpungedMailWithinTheRetention() {
         clock.advance(Duration.ofDays(9));
-        node().sweep(account());
+        node().retention().sweep(account());
 
         AccountOwners node = node();
         var notices = new NewMailNotices((_, _) -> {}, Runnable::run);
@@ -145,7 +145,7 @@ public abstract class PastContract extends AccountContract {
                         Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         assertEquals(1, past.undelete(account(), any, A).messages());
         clock.advance(Duration.ofDays(30));
-        node().sweep(account());
+        node().retention().sweep(account());
 
         assertEquals(uids(2, 3), uidsIn(mailbox(A)));
         assertTrue(isStored(blobs[0]) && isStored(blobs[1]));
@@ -157,10 +157,14 @@ public abstract class PastContract extends AccountContract {
         AccountOwners one = node();
         AccountOwners other = node();
 
-        List<Boolean> swept = Racing.all(2, i -> (i == 0 ? one : other).sweep(account()));
+        List<Boolean> swept =
+                Racing.all(2, i -> (i == 0 ? one : other).retention().sweep(account()));
 
         assertTrue(swept.contains(true));
-        assertFalse(one.sweep(account()) || other.sweep(account()) || node().sweep(account()));
+        assertFalse(
+                one.retention().sweep(account())
+                        || other.retention().sweep(account())
+                        || node().retention().sweep(account()));
         assertTrue(!isStored(blobs[0]) && isStored(blobs[1]));
         assertTrue(store().messages().get(account(), List.of(gone)).found().isEmpty());
         assertEquals(uids(2, 2), uidsIn(mailbox(A)));

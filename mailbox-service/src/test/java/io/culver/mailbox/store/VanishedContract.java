@@ -52,7 +52,7 @@ public abstract class VanishedContract extends AccountContract {
 
     private String vanished(ModSeq since, UidSet uids) {
         AccountOwner owner = owner();
-        return owner.vanishedSince(mailbox(owner, A).id(), since, uids).toString();
+        return owner.changes().vanishedSince(mailbox(owner, A).id(), since, uids).toString();
     }
 
     /** Makes so many other changes that the log is trimmed. */

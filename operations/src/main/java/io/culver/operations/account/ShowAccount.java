@@ -118,7 +118,7 @@ public record ShowAccount(
         AccountOwners owners = on.get(AccountOwners.class);
         try {
             MailState state =
-                    switch (owners.status(id)) {
+                    switch (owners.statuses().of(id)) {
                         case OPEN, CLOSED -> MailState.OPEN;
                         case MOVING -> MailState.MOVING;
                         case FOLLOWING -> MailState.FOLLOWING;

@@ -122,7 +122,7 @@ public record Recovery(
                 operation.account(),
                 on,
                 account -> {
-                    on.get(AccountOwners.class).requireOpen(account);
+                    on.get(AccountOwners.class).statuses().requireOpen(account);
                     Recovered it = work.on(account, run);
                     return new Recovery(
                             preview,

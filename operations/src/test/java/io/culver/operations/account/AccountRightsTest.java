@@ -258,7 +258,10 @@ class AccountRightsTest {
         ofA.run(new SetSharedAccount(ada, Switch.ON));
         ofA.run(new ChangeRetention(ada, Optional.of(new RetentionPeriod("12h"))));
         node.run(new SetActsForOthers(ada, Switch.ON));
-        node.services().get(AccountOwners.class).hold(node.services().accounts().find(ada));
+        node.services()
+                .get(AccountOwners.class)
+                .statuses()
+                .hold(node.services().accounts().find(ada));
 
         ShowAccount.Shown shown = ofA.run(new ShowAccount(ada));
 
@@ -293,7 +296,10 @@ class AccountRightsTest {
     @Test
     void resynchronizesAllAccountsThatAcceptChanges() {
         node.add("bob@b.example");
-        node.services().get(AccountOwners.class).hold(node.services().accounts().find(ada));
+        node.services()
+                .get(AccountOwners.class)
+                .statuses()
+                .hold(node.services().accounts().find(ada));
 
         var result = node.administrator("root").run(new ResyncAccount(Optional.empty(), true));
 

@@ -121,7 +121,7 @@ class FollowEventsTest {
     void aReceiverLearnsOfEventsThatWaitedBeyondTheRetention() throws Exception {
         node.empty(ada, "INBOX");
         clock.advance(MailboxServiceConfig.RETENTION.plusDays(1));
-        assertTrue(node.owners().sweep(ada));
+        assertTrue(node.owners().retention().sweep(ada));
         node.deliver(ada, "one");
 
         try (var follower = new Follower(node, "panel", "")) {

@@ -209,7 +209,7 @@ class ListEventsTest {
                         .error());
 
         clock.advance(MailboxServiceConfig.RETENTION.plusDays(1));
-        assertTrue(node.owners().sweep(ada));
+        assertTrue(node.owners().retention().sweep(ada));
         node.deliver(ada, "two");
 
         assertEquals(

@@ -205,7 +205,7 @@ class ImportTasksTest extends TaskFixture {
                                         _ -> {}));
 
         assertTrue(Thread.interrupted(), failure::getMessage);
-        assertTrue(source.on.get(AccountOwners.class).hold(id), "it accepted changes");
+        assertTrue(source.on.get(AccountOwners.class).statuses().hold(id), "it accepted changes");
         refuses(MailError.NO_SUCH_ACCOUNT, () -> target.findAccount(ACCOUNT));
     }
 

@@ -108,7 +108,7 @@ final class Site implements AutoCloseable {
     }
 
     boolean acceptsChanges(AccountId id) {
-        return server.operations().orElseThrow().get(AccountOwners.class).status(id)
+        return server.operations().orElseThrow().get(AccountOwners.class).statuses().of(id)
                 == Head.Status.OPEN;
     }
 

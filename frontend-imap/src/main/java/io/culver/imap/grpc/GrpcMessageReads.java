@@ -1,0 +1,168 @@
+package io.culver.imap.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.imap.store.OpenMailbox;
+import io.culver.model.ContentRange;
+import io.culver.model.EmailId;
+import io.culver.model.MailboxId;
+import io.culver.model.MessageRows;
+import io.culver.model.MetaPart;
+import io.culver.model.ModSeq;
+import io.culver.model.PartialMeta;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import io.culver.model.Uidls;
+import io.culver.proto.ColumnCodec;
+import io.culver.proto.MetaCodec;
+import io.culver.proto.MetaPartCodec;
+import io.culver.proto.NumberCodec;
+import io.culver.proto.OctetsCodec;
+import io.culver.proto.RowCodec;
+import io.culver.proto.UidSetCodec;
+import io.culver.proto.UidlsCodec;
+import io.culver.proto.client.CallLimits;
+import io.culver.proto.client.Calls;
+import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.FetchRequest;
+import io.culver.proto.mailbox.v1.FetchResponse;
+import io.culver.proto.mailbox.v1.MaildropsGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingV2Stub;
+import io.culver.proto.mailbox.v1.UidlsRequest;
+import io.grpc.Channel;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Reads the messages of one mailbox: their rows, descriptions, contents and UIDLs. If a stream is
+ * retried, the caller receives nothing twice.
+ */
+final class GrpcMessageReads {
+    private final AccountView view;
+    private final ByteString accountId;
+    private final Channel channel;
+    private final Calls calls;
+    private final MailboxId mailbox;
+    private final Consumer<ModSeq> onSeen;
+
+    /**
+     * Makes calls for this mailbox.
+     *
+     * @param onSeen receives the account's last change that each response includes
+     */
+    GrpcMessageReads(AccountCalls service, MailboxId mailbox, Consumer<ModSeq> onSeen) {
+        this.view = service.view();
+        this.accountId = service.id();
+        this.channel = service.channel();
+        this.calls = service.calls();
+        this.mailbox = mailbox;
+        this.onSeen = onSeen;
+    }
+
+    /** The rows that changed after {@code since}, from a state that includes {@code atLeast}. */
+    void rows(ModSeq since, ModSeq atLeast, UidSet uids, Consumer<MessageRows> chunk) {
+        fetch(FetchRequest.newBuilder(), since, atLeast, uids, (_, _) -> {}, chunk);
+    }
+
+    /** As {@link #rows}, and passes the contents of small messages to {@code small}. */
+    void rowsToRead(
+            ModSeq since,
+            ModSeq atLeast,
+            UidSet uids,
+            BiConsumer<EmailId, byte[]> small,
+            Consumer<MessageRows> chunk) {
+        fetch(FetchRequest.newBuilder().setContents(true), since, atLeast, uids, small, chunk);
+    }
+
+    private void fetch(
+            FetchRequest.Builder request,
+            ModSeq since,
+            ModSeq atLeast,
+            UidSet uids,
+            BiConsumer<EmailId, byte[]> small,
+            Consumer<MessageRows> chunk) {
+        request.setAccountId(accountId)
+                .setMailboxId(mailbox.value())
+                .setChangedSince(since.value())
+                .setAtLeast(atLeast.value())
+                .setColumns(true);
+        List<UidSet> received = new ArrayList<>(List.of(UidSet.EMPTY));
+        calls.stream(
+                () -> {
+                    UidSet rest = uids.minus(received.getLast());
+                    return streams().fetch(request.setUids(UidSetCodec.encode(rest)).build());
+                },
+                response -> {
+                    onSeen.accept(NumberCodec.modSeq(response.getAt()));
+                    for (FetchResponse.Content it : response.getContentsList()) {
+                        small.accept(
+                                view.toShown(NumberCodec.emailId(it.getEmailId())),
+                                OctetsCodec.decode(it.getOctets()).shared());
+                    }
+                    MessageRows rows = view.show(decode(response));
+                    if (!rows.isEmpty()) {
+                        chunk.accept(rows);
+                        received.set(0, UidSet.of(new Uid(1), rows.getLast().uid())); // ascending
+                    }
+                });
+    }
+
+    /** Nodes of earlier versions do not send columns. */
+    private static MessageRows decode(FetchResponse response) {
+        return response.hasColumns()
+                ? ColumnCodec.decode(response.getColumns())
+                : MessageRows.copyOf(RowCodec.decode(response.getRows()));
+    }
+
+    void describe(
+            List<EmailId> emails, Set<MetaPart> parts, BiConsumer<EmailId, PartialMeta> each) {
+        var request =
+                DescribeRequest.newBuilder().setAccountId(accountId).setMailboxId(mailbox.value());
+        MetaPartCodec.encode(parts, request);
+        Set<EmailId> received = new HashSet<>();
+        calls.stream(
+                () -> {
+                    request.clearEmailIds();
+                    emails.stream()
+                            .filter(email -> !received.contains(email))
+                            .forEach(it -> request.addEmailIds(view.toStored(it).value()));
+                    return streams().describe(request.build());
+                },
+                response ->
+                        response.getDescriptionsList()
+                                .forEach(it -> {
+                                    EmailId email =
+                                            view.toShown(NumberCodec.emailId(it.getEmailId()));
+                                    each.accept(email, MetaCodec.decodeParts(it.getMeta()));
+                                    received.add(email);
+                                }));
+    }
+
+    void read(List<ContentRange> ranges, OpenMailbox.Pieces pieces) {
+        var unread = new UnreadRanges(accountId, mailbox, view.toStored(ranges));
+        calls.stream(
+                () -> streams().read(unread.request()),
+                response -> unread.accept(response, pieces));
+    }
+
+    Uidls uidls() {
+        var request = UidlsRequest.newBuilder().setAccountId(accountId).build();
+        List<Uidls> parts = new ArrayList<>();
+        calls.stream(
+                () -> {
+                    parts.clear();
+                    return Calls.within(CallLimits.STREAM, MaildropsGrpc.newBlockingV2Stub(channel))
+                            .uidls(request);
+                },
+                response -> parts.add(UidlsCodec.decode(response.getUidls())));
+        return Uidls.of(parts);
+    }
+
+    private MessagesBlockingV2Stub streams() {
+        return Calls.within(CallLimits.STREAM, MessagesGrpc.newBlockingV2Stub(channel));
+    }
+}

@@ -1,0 +1,166 @@
+package io.culver.imap.grpc;
+
+import com.google.protobuf.ByteString;
+import io.culver.imap.store.AppendSession;
+import io.culver.model.AccountId;
+import io.culver.model.CopyResult;
+import io.culver.model.ExpungeResult;
+import io.culver.model.FlagChange;
+import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
+import io.culver.model.ModSeq;
+import io.culver.model.StoreResult;
+import io.culver.model.Uid;
+import io.culver.model.UidSet;
+import io.culver.model.UidValidity;
+import io.culver.proto.FlagCodec;
+import io.culver.proto.IdCodec;
+import io.culver.proto.NumberCodec;
+import io.culver.proto.ResultCodec;
+import io.culver.proto.UidSetCodec;
+import io.culver.proto.client.CallLimits;
+import io.culver.proto.client.Calls;
+import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.CopyRequest;
+import io.culver.proto.mailbox.v1.ExpungeRequest;
+import io.culver.proto.mailbox.v1.MaildropsGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc.MessagesBlockingStub;
+import io.culver.proto.mailbox.v1.MoveRequest;
+import io.culver.proto.mailbox.v1.RemoveRequest;
+import io.culver.proto.mailbox.v1.StoreRequest;
+import io.grpc.Channel;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Changes the messages of one mailbox: STORE, EXPUNGE and deletion by POP3; also COPY, MOVE and
+ * REPLACE if the target is in the same account.
+ */
+final class GrpcMessageWrites {
+    private final AccountView view;
+    private final ByteString accountId;
+    private final Channel channel;
+    private final Calls calls;
+    private final MailboxId mailbox;
+    private final Consumer<ModSeq> onSeen;
+
+    /**
+     * Makes calls for this mailbox.
+     *
+     * @param onSeen receives the account's last change that each response includes
+     */
+    GrpcMessageWrites(AccountCalls service, MailboxId mailbox, Consumer<ModSeq> onSeen) {
+        this.view = service.view();
+        this.accountId = service.id();
+        this.channel = service.channel();
+        this.calls = service.calls();
+        this.mailbox = mailbox;
+        this.onSeen = onSeen;
+    }
+
+    StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince) {
+        var request =
+                StoreRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.value())
+                        .setUids(UidSetCodec.encode(uids))
+                        .setChange(FlagCodec.encode(change));
+        unchangedSince.ifPresent(since -> request.setUnchangedSince(since.value()));
+        StoreResult result =
+                calls.change(
+                        request,
+                        it -> ResultCodec.decode(stub().store(it.build())),
+                        stored -> !stored.changed().isEmpty());
+        onSeen.accept(result.modSeq());
+        return result;
+    }
+
+    ExpungeResult expunge(UidSet uids) {
+        var request =
+                ExpungeRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.value())
+                        .setUids(UidSetCodec.encode(uids));
+        ExpungeResult result =
+                calls.change(
+                        request,
+                        it -> ResultCodec.decode(stub().expunge(it.build())),
+                        expunged -> !expunged.expunged().isEmpty());
+        onSeen.accept(result.modSeq());
+        return result;
+    }
+
+    void remove(UidValidity uidValidity, UidSet uids) {
+        var request =
+                RemoveRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.value())
+                        .setUidValidity(NumberCodec.encode(uidValidity))
+                        .setUids(UidSetCodec.encode(uids));
+        var _ =
+                calls.change(
+                        request,
+                        it ->
+                                AccountCalls.atUpgradedNode(() ->
+                                        Calls.within(
+                                                        CallLimits.CALL,
+                                                        MaildropsGrpc.newBlockingStub(channel))
+                                                .remove(it.build())));
+    }
+
+    CopyResult copy(UidSet uids, MailboxName target) {
+        return transfer(uids, target, it -> ResultCodec.decode(stub().copy(it)));
+    }
+
+    CopyResult move(UidSet uids, MailboxName target) {
+        return transfer(uids, target, it -> ResultCodec.decode(stub().move(asMove(it))));
+    }
+
+    /** COPY or MOVE within the account. */
+    private CopyResult transfer(
+            UidSet uids, MailboxName target, Function<CopyRequest, CopyResult> call) {
+        var request =
+                CopyRequest.newBuilder()
+                        .setAccountId(accountId)
+                        .setMailboxId(mailbox.value())
+                        .setUids(UidSetCodec.encode(uids))
+                        .setTarget(view.toStored(target).value());
+        CopyResult result =
+                calls.change(
+                        request,
+                        it -> call.apply(it.build()),
+                        done -> !done.targetUids().isEmpty());
+        onSeen.accept(result.modSeq());
+        return result;
+    }
+
+    /** Both requests have the same fields. */
+    private static MoveRequest asMove(CopyRequest copy) {
+        var move = MoveRequest.newBuilder();
+        var type = MoveRequest.getDescriptor();
+        copy.getAllFields()
+                .forEach((field, value) ->
+                        move.setField(type.findFieldByName(field.getName()), value));
+        return move.build();
+    }
+
+    AppendSession replace(AccountId account, Uid uid, MailboxName target) {
+        var start =
+                AppendRequest.Start.newBuilder()
+                        .setAccountId(accountId)
+                        .setOpId(IdCodec.encode(calls.nextOpId()))
+                        .setMailbox(view.toStored(target).value())
+                        .setReplaced(
+                                AppendRequest.Replaced.newBuilder()
+                                        .setMailboxId(mailbox.value())
+                                        .setUid(NumberCodec.encode(uid)))
+                        .build();
+        return new GrpcAppend(account, calls.append(channel, start));
+    }
+
+    private MessagesBlockingStub stub() {
+        return Calls.within(CallLimits.CALL, MessagesGrpc.newBlockingStub(channel));
+    }
+}

@@ -1,0 +1,185 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.domain.MailboxChanges;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.NewContents;
+import io.culver.mailbox.domain.NotifyEvents;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.AccountNews;
+import io.culver.model.Actor;
+import io.culver.model.EntryHash;
+import io.culver.model.EntryId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxDelta;
+import io.culver.model.MailboxId;
+import io.culver.model.ModSeq;
+import io.culver.model.UidSet;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Finds what has changed in one account after a mod-sequence that the caller knows: for sessions,
+ * NOTIFY and the search index. It has no state of its own, so its {@link AccountOwner} creates one
+ * for each use. Thread-safe.
+ */
+public final class AccountChanges {
+    private final AccountId account;
+    private final OwnerEnvironment environment;
+    private final DamagedAccounts damaged;
+    private final Timeline timeline;
+    private final CoalescedRead<Head> heads;
+    private final RecentMessages recent;
+
+    AccountChanges(
+            AccountId account,
+            OwnerEnvironment environment,
+            DamagedAccounts damaged,
+            Timeline timeline,
+            CoalescedRead<Head> heads,
+            RecentMessages recent) {
+        this.account = account;
+        this.environment = environment;
+        this.damaged = damaged;
+        this.timeline = timeline;
+        this.heads = heads;
+        this.recent = recent;
+    }
+
+    /**
+     * The changes of a mailbox after {@code since}, up to now; {@code Gone} if it does not exist.
+     *
+     * @param own mod-sequence of a flag change by the caller's session; the result leaves out that
+     *     change
+     * @param actor for whom the changes are
+     */
+    public MailboxDelta ofMailbox(MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
+        return changes(upToDate(since), mailbox, since, own, actor);
+    }
+
+    /**
+     * The changes of a mailbox after {@code since}, up to {@code atLeast} or later. Does not read
+     * the store if this node has all these changes in memory.
+     */
+    public MailboxDelta ofMailboxUpTo(
+            MailboxId mailbox, ModSeq since, ModSeq own, ModSeq atLeast, Actor actor) {
+        LoadedAccount now = damaged.watch(account, timeline::loaded);
+        return atLeast.isAfter(now.seq()) || !now.history().reachesBackTo(since)
+                ? ofMailbox(mailbox, since, own, actor)
+                : changes(now, mailbox, since, own, actor);
+    }
+
+    private MailboxDelta changes(
+            LoadedAccount now, MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
+        return MailboxChanges.since(
+                now.state(), now.history(), mailbox, since, own, recent.of(mailbox), actor);
+    }
+
+    /**
+     * The events of all mailboxes after {@code since}, up to {@code atLeast} or later; up to now if
+     * {@code atLeast} is zero.
+     *
+     * @param actor for whom the events are
+     */
+    public AccountNews news(ModSeq since, ModSeq atLeast, Actor actor) {
+        LoadedAccount now = newsAt(since, atLeast);
+        return NotifyEvents.since(now.state(), now.history(), since, recent::of, actor);
+    }
+
+    private LoadedAccount newsAt(ModSeq since, ModSeq atLeast) {
+        if (since.equals(ModSeq.ZERO)) {
+            return damaged.watch(account, () -> timeline.catchUp(heads.read()));
+        }
+        LoadedAccount now = damaged.watch(account, timeline::loaded);
+        boolean suffices =
+                atLeast.isAfter(ModSeq.ZERO)
+                        && !atLeast.isAfter(now.seq())
+                        && now.history().reachesBackTo(since);
+        return suffices ? now : upToDate(since);
+    }
+
+    /**
+     * Those of the UIDs whose messages were expunged after {@code since}. If the log does not reach
+     * back that far, the result may contain other UIDs without a message. Can fail with {@code
+     * NO_SUCH_MAILBOX}.
+     */
+    public UidSet vanishedSince(MailboxId mailbox, ModSeq since, UidSet uids) {
+        LoadedAccount now = upToDate(since);
+        MailboxState state = now.state().requireMailbox(mailbox);
+        return MailboxChanges.vanished(state, now.history(), since, uids);
+    }
+
+    /**
+     * The contents added to the account after {@code since}; all contents if the log does not reach
+     * back that far.
+     */
+    public NewContents contentsSince(ModSeq since) {
+        return contents(upToDate(since), since);
+    }
+
+    /** As {@link #contentsSince(ModSeq)}, but all contents if the past is damaged. */
+    public NewContents contentsToSearch(ModSeq since) {
+        return contents(upToDateIfIntact(since), since);
+    }
+
+    /**
+     * The contents added to the account after {@code since}. Absent if the log does not have the
+     * entry {@code known}, as after a restored backup, or if that entry is damaged or no longer
+     * retained.
+     */
+    public Optional<NewContents> contentsSince(ModSeq since, EntryId known) {
+        LoadedAccount now = upToDateIfIntact(since);
+        return unlessDamaged(() -> hashOf(known.seq(), now), Optional::empty)
+                .filter(known.hash()::equals)
+                .map(_ -> contents(now, since));
+    }
+
+    /** Searches need no history, so they continue if only the past is damaged. */
+    private LoadedAccount upToDateIfIntact(ModSeq since) {
+        return unlessDamaged(
+                () -> upToDate(since),
+                () -> damaged.watch(account, () -> timeline.catchUp(heads.read())));
+    }
+
+    private static <T> T unlessDamaged(Supplier<T> read, Supplier<T> otherwise) {
+        try {
+            return read.get();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return otherwise.get();
+        }
+    }
+
+    private static NewContents contents(LoadedAccount now, ModSeq since) {
+        return NewContents.since(now.state(), now.head().hash(), now.history(), since);
+    }
+
+    /** Reads the store only if the entry is not in memory. */
+    private Optional<EntryHash> hashOf(ModSeq entry, LoadedAccount now) {
+        if (entry.isAfter(now.seq())) {
+            return Optional.empty();
+        }
+        return now.hashOf(entry)
+                .or(() ->
+                        damaged.watch(account, () -> timeline.reachingBackTo(entry)).hashOf(entry))
+                .or(() -> trimmedHash(entry));
+    }
+
+    private Optional<EntryHash> trimmedHash(ModSeq entry) {
+        Head head = timeline.head();
+        return damaged.watch(
+                account, head, () -> new PastReader(account, environment, head).hashOf(entry));
+    }
+
+    private LoadedAccount upToDate(ModSeq since) {
+        return damaged.watch(
+                account,
+                () -> {
+                    timeline.catchUp(heads.read());
+                    return timeline.reachingBackTo(since);
+                });
+    }
+}

@@ -1,0 +1,119 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.RetentionSetting;
+import io.culver.model.AccountId;
+import io.culver.model.MailException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Reads and sets how long the past of an account is kept, and deletes the data that need not be
+ * kept any longer. Thread-safe.
+ */
+public final class AccountRetention {
+    private final OwnerEnvironment environment;
+    private final DamagedAccounts damaged;
+    private final Function<AccountId, AccountOwner> owner;
+
+    AccountRetention(
+            OwnerEnvironment environment,
+            DamagedAccounts damaged,
+            Function<AccountId, AccountOwner> owner) {
+        this.environment = environment;
+        this.damaged = damaged;
+        this.owner = owner;
+    }
+
+    /** How far back the past of an account is kept. */
+    public Duration period(AccountId account) {
+        return environment.retention(account).period();
+    }
+
+    /**
+     * Sets how far back the past of an account is kept. A longer period applies from now on; after
+     * a shorter one, data are deleted an hour later at the earliest.
+     *
+     * @param period absent: as far as that of accounts without a setting of their own
+     */
+    public void setPeriod(AccountId account, Optional<Duration> period) {
+        Instant now = environment.clock().instant();
+        Instant from = environment.retention(account).deletedBefore(now);
+        environment.retentions().put(account, new RetentionSetting(period, now, from));
+    }
+
+    /** Whether an account can be restored that was deleted at this time. */
+    public boolean isWithin(AccountId account, Instant time) {
+        return !time.isBefore(environment.retention(account).begin(environment.clock().instant()));
+    }
+
+    /** Whether the data of an account that was deleted at this time may be removed. */
+    public boolean isBeyond(AccountId account, Instant time) {
+        Retention retention = environment.retention(account);
+        return !time.isAfter(retention.oldestKept(environment.clock().instant()));
+    }
+
+    /**
+     * A time of deletion that is too long ago to restore the account, and with which it is removed
+     * half an hour from now, when uploads that are under way have noticed the deletion.
+     */
+    public Instant removedSoon(AccountId account) {
+        return environment
+                .clock()
+                .instant()
+                .minus(environment.retention(account).keptPeriod())
+                .minus(RetentionLimits.SWEEP_DELAY.dividedBy(2));
+    }
+
+    /**
+     * Deletes contents that are past their retention. Checkpoints do that too, but an account that
+     * does not change gets no new ones. If there is nothing to delete, this costs a few small reads
+     * and does not load the account.
+     *
+     * @return whether there may have been something to delete
+     */
+    public boolean sweep(AccountId account) {
+        Optional<Head> head = damaged.head(account);
+        return head.filter(it -> !it.isFollowing()).isPresent()
+                && damaged.isSound(account)
+                && isSweepDue(account, head.get())
+                && owner.apply(account).sweep();
+    }
+
+    private boolean isSweepDue(AccountId account, Head head) {
+        try {
+            return damaged.watch(account, head, () -> isDue(account, head));
+        } catch (MailException failure) {
+            if (damaged.isCurrent(account, head)) {
+                throw failure;
+            }
+            return false; // the checkpoint was replaced, and the new one has swept
+        }
+    }
+
+    private boolean isDue(AccountId account, Head head) {
+        InstalledCheckpoint stored =
+                head.checkpoint()
+                        .map(new CheckpointReader(account, environment)::readInstalled)
+                        .orElse(InstalledCheckpoint.NOTHING);
+        return new Sweeper(account, environment, environment.retention(account))
+                .isDue(head, stored);
+    }
+
+    /**
+     * Deletes all data of a closed account. Can be repeated after a failure.
+     *
+     * @param pause called between batches, to limit the rate; may throw to stop
+     */
+    public void remove(AccountId account, Runnable pause) {
+        new AccountRemover(account, environment, pause).remove();
+    }
+
+    /** Deletes all contents of a closed account at once, and keeps the rest until it is removed. */
+    public void removeContents(AccountId account) {
+        new AccountRemover(account, environment, () -> {}).removeContents();
+    }
+}
