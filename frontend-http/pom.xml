@@ -11,6 +11,12 @@
   <artifactId>culver-frontend-http</artifactId>
   <description>Operations over HTTP: the API for programs, and the console for people.</description>
 
+  <properties>
+    <!-- Javac would warn that no processor claims the annotations of JUnit and JSpecify. -->
+    <!-- Classes of Micronaut have annotations of JetBrains, which it does not depend on. -->
+    <culver.lint>all,-path,-processing,-classfile</culver.lint>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.culver</groupId>
@@ -33,6 +39,10 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+    </dependency>
+    <dependency>
       <groupId>gg.jte</groupId>
       <artifactId>jte-runtime</artifactId>
     </dependency>
@@ -43,6 +53,14 @@
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micronaut</groupId>
+      <artifactId>micronaut-http-server-netty</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micronaut</groupId>
+      <artifactId>micronaut-inject</artifactId>
     </dependency>
     <dependency>
       <groupId>io.nayuki</groupId>
@@ -78,6 +96,20 @@
           </execution>
         </executions>
       </plugin>
+      <!-- Micronaut finds SiteFilter by the classes that its processor generates. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>io.micronaut</groupId>
+              <artifactId>micronaut-inject-java</artifactId>
+              <version>${micronaut.core.version}</version>
+            </path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
     </plugins>
   </build>
 
@@ -99,6 +131,11 @@
         <dependency>
           <groupId>io.grpc</groupId>
           <artifactId>grpc-inprocess</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.micronaut.serde</groupId>
+          <artifactId>micronaut-serde-jackson</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

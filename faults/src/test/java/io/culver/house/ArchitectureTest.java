@@ -269,7 +269,7 @@ class ArchitectureTest {
         home("io.netty..", "..netty..");
         home("org.apache.lucene..", "io.culver.search..", "io.culver.perf.lucene..");
         home("org.apache.tika..", "io.culver.search.extract.worker..");
-        home("io.micronaut..", "io.culver.standalone..");
+        home("io.micronaut..", "io.culver.standalone..", "io.culver.http.netty");
     }
 
     private static void home(String technology, String... homes) {

@@ -1,12 +1,12 @@
 package io.culver.lmtp;
 
 import io.culver.lmtp.auth.AuthServer;
-import io.culver.lmtp.auth.Sasl;
 import io.culver.lmtp.grpc.GrpcOwners;
 import io.culver.lmtp.grpc.GrpcSenders;
 import io.culver.lmtp.lookup.LookupServer;
 import io.culver.lmtp.socket.Listener;
 import io.culver.model.OpId;
+import io.culver.model.login.Sasl;
 import io.culver.proto.client.Backoff;
 import io.culver.proto.client.Calls;
 import io.culver.proto.routing.Nodes;

@@ -4,6 +4,7 @@ import io.culver.lmtp.socket.Connection;
 import io.culver.lmtp.socket.Listener;
 import io.culver.model.LoginName;
 import io.culver.model.login.LoginClient;
+import io.culver.model.login.Sasl;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.util.HexFormat;

@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.Sasl;
 import io.culver.proto.client.Backoff;
 import java.util.Base64;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import io.culver.http.HttpFrontend;
+import io.culver.http.netty.HttpPort;
 import io.culver.http.web.HttpLimits;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.netty.Certificates;
@@ -11,7 +12,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HttpSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
-import io.culver.standalone.server.netty.HttpPort;
+import io.culver.standalone.server.netty.SharedTls;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.micronaut.http.server.exceptions.ServerStartupException;
@@ -63,7 +64,11 @@ final class HttpRole {
                                                 process.clock(),
                                                 meters)));
         var config =
-                new HttpPort.Config(address, certificates, http.proxies(), HttpLimits.PATIENCE);
+                new HttpPort.Config(
+                        address,
+                        certificates.map(SharedTls::new),
+                        http.proxies(),
+                        HttpLimits.PATIENCE);
         var site =
                 new HttpFrontend(
                         mailbox, http.checkedCallsPerSecond(), process.clock(), process.meters());

@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.file.PrivateFiles;
 import io.culver.lmtp.LmtpConfig;
 import io.culver.lmtp.relay.Relay;
+import io.culver.lmtp.relay.SmtpRelay;
 import io.culver.model.DataSize;
 import io.culver.model.NameForm;
 import io.culver.standalone.config.FilterSettings;

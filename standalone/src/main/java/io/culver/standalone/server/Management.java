@@ -1,11 +1,11 @@
 package io.culver.standalone.server;
 
+import io.culver.http.netty.RequestDeadline;
 import io.culver.model.BindFailure;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.ManagementSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
-import io.culver.standalone.server.netty.RequestDeadline;
 import io.micronaut.http.server.exceptions.ServerStartupException;
 import io.micronaut.inject.qualifiers.Qualifiers;
 import io.micronaut.management.health.indicator.HealthIndicator;

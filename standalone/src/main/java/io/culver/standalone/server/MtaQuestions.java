@@ -2,9 +2,10 @@ package io.culver.standalone.server;
 
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.limits.LimitHits;
+import io.culver.imap.sasl.SharedSasl;
 import io.culver.lmtp.QuestionServers;
-import io.culver.lmtp.auth.Sasl;
 import io.culver.lmtp.socket.Listener;
+import io.culver.model.login.Sasl;
 import io.culver.proto.routing.Nodes;
 import io.culver.standalone.config.AuthSettings;
 import io.culver.standalone.config.ConfigurationException;

@@ -1,14 +1,14 @@
-package io.culver.standalone.server;
+package io.culver.imap.sasl;
 
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.protocol.Claim;
 import io.culver.imap.protocol.Exchange;
-import io.culver.lmtp.auth.Sasl;
 import io.culver.model.MailException;
 import io.culver.model.login.Credential;
 import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
+import io.culver.model.login.Sasl;
 import java.util.Optional;
 
 /** An exchange by a mechanism of the IMAP server, for a client of an MTA. */

@@ -1,4 +1,4 @@
-package io.culver.standalone.server.netty;
+package io.culver.http.netty;
 
 import io.micronaut.http.HttpRequest;
 import io.micronaut.http.HttpResponse;

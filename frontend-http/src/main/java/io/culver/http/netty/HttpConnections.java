@@ -1,10 +1,7 @@
-package io.culver.standalone.server.netty;
+package io.culver.http.netty;
 
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
-import io.culver.imap.limits.Timeouts;
-import io.culver.imap.netty.Certificates;
-import io.culver.imap.netty.ClientHelloGuard;
 import io.culver.model.HeapShare;
 import io.culver.model.Network;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
@@ -57,7 +54,7 @@ final class HttpConnections implements NettyServerCustomizer {
             var connection = new Connection(peer, config, site);
             channel.attr(KEY).set(connection);
             channel.pipeline().addFirst(connection);
-            config.certificates()
+            config.tls()
                     .ifPresent(it -> channel.pipeline().addFirst(new FirstOctet(it, connection)));
             if (!admits(channel, peer.getAddress())) {
                 var _ = channel.close();
@@ -116,11 +113,11 @@ final class HttpConnections implements NettyServerCustomizer {
     }
 
     private static final class FirstOctet extends ByteToMessageDecoder {
-        private final Certificates certificates;
+        private final HttpPort.Tls tls;
         private final Connection connection;
 
-        FirstOctet(Certificates certificates, Connection connection) {
-            this.certificates = certificates;
+        FirstOctet(HttpPort.Tls tls, Connection connection) {
+            this.tls = tls;
             this.connection = connection;
         }
 
@@ -128,11 +125,7 @@ final class HttpConnections implements NettyServerCustomizer {
         protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out) {
             if (in.getByte(in.readerIndex()) == HANDSHAKE) {
                 connection.hasTls = true;
-                context.pipeline()
-                        .replace(
-                                this,
-                                "client-hello",
-                                new ClientHelloGuard("http/1.1", certificates, Timeouts.STANDARD));
+                context.pipeline().replace(this, "client-hello", tls.newHandler());
             } else {
                 context.pipeline().remove(this);
             }

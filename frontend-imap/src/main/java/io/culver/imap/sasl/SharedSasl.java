@@ -1,4 +1,4 @@
-package io.culver.standalone.server;
+package io.culver.imap.sasl;
 
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.base.LoginMechanism;
@@ -8,9 +8,9 @@ import io.culver.imap.extension.oauth.XOauth2;
 import io.culver.imap.extension.scram.Scram;
 import io.culver.imap.protocol.LoginConfig;
 import io.culver.imap.protocol.SessionlessMechanism;
-import io.culver.lmtp.auth.Sasl;
 import io.culver.model.LoginName;
 import io.culver.model.login.LoginClient;
+import io.culver.model.login.Sasl;
 import io.culver.model.login.ScramChallenge;
 import java.net.InetAddress;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Lets MTAs use the SASL mechanisms of the IMAP server, and its limits on wrong passwords. */
-final class SharedSasl implements Sasl {
+public final class SharedSasl implements Sasl {
     private static final String SCRAM = "SCRAM-SHA-256";
 
     private final Map<String, SessionlessMechanism> sessionless = new LinkedHashMap<>();
@@ -30,7 +30,7 @@ final class SharedSasl implements Sasl {
     private final AdmissionControl admission;
 
     /** SMTP has no command LOGIN, so its mechanism LOGIN is accepted whenever passwords are. */
-    SharedSasl(LoginConfig config, AdmissionControl admission) {
+    public SharedSasl(LoginConfig config, AdmissionControl admission) {
         this.admission = admission;
         acceptsScram = config.mechanisms().contains(SCRAM);
         List<SessionlessMechanism> all =

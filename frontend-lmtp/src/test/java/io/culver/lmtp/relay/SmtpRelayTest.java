@@ -1,12 +1,10 @@
-package io.culver.standalone.server;
+package io.culver.lmtp.relay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.lmtp.relay.AutomaticReply;
-import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.ShortContent;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

@@ -1,4 +1,4 @@
-package io.culver.standalone.server.netty;
+package io.culver.http.netty;
 
 import io.culver.http.api.Problems;
 import io.culver.http.web.Request;

@@ -1,4 +1,4 @@
-package io.culver.standalone.server;
+package io.culver.lmtp.relay;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;

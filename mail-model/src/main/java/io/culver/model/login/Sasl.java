@@ -1,17 +1,16 @@
-package io.culver.lmtp.auth;
+package io.culver.model.login;
 
 import io.culver.model.LoginName;
-import io.culver.model.login.Identity;
-import io.culver.model.login.LoginClient;
-import io.culver.model.login.LoginRequest;
-import io.culver.model.login.ScramChallenge;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** The SASL mechanisms and the limits on wrong passwords, as the IMAP server has them. RFC 4422 */
+/**
+ * The SASL mechanisms and the limits on wrong passwords. The IMAP front end provides them, and the
+ * LMTP front end uses them to check logins for MTAs. RFC 4422
+ */
 public interface Sasl {
     /** The names of the accepted mechanisms. */
     List<String> mechanisms();

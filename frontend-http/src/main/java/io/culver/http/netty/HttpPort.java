@@ -1,13 +1,13 @@
-package io.culver.standalone.server.netty;
+package io.culver.http.netty;
 
 import io.culver.http.web.Site;
-import io.culver.imap.netty.Certificates;
 import io.culver.model.Network;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.http.server.netty.NettyEmbeddedServerFactory;
 import io.micronaut.http.server.netty.configuration.NettyHttpServerConfiguration;
 import io.micronaut.runtime.ApplicationConfiguration;
+import io.netty.channel.ChannelHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,14 +23,21 @@ public final class HttpPort implements AutoCloseable {
     private final HttpConnections connections;
     private final InetSocketAddress address;
 
+    /** Starts TLS on connections. */
+    public interface Tls {
+        /** A handler for one connection, which receives the handshake from its first octet. */
+        ChannelHandler newHandler();
+    }
+
     /**
      * How the port treats its clients.
      *
+     * @param tls absent if the port has no certificate
      * @param proxies whose headers X-Forwarded-For and X-Forwarded-Proto are believed
      */
     public record Config(
             InetSocketAddress address,
-            Optional<Certificates> certificates,
+            Optional<Tls> tls,
             List<Network> proxies,
             Duration patience) {
         boolean isProxy(InetAddress peer) {

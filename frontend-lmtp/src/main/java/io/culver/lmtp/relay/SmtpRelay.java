@@ -1,7 +1,5 @@
-package io.culver.standalone.server;
+package io.culver.lmtp.relay;
 
-import io.culver.lmtp.relay.AutomaticReply;
-import io.culver.lmtp.relay.Relay;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.ShortContent;
 import java.io.IOException;
@@ -14,7 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Sends mail by SMTP. */
-final class SmtpRelay implements Relay {
+public final class SmtpRelay implements Relay {
     /**
      * How long the MTA may take for a reply: it may check the message for spam first. The MTA that
      * delivers it waits for ten minutes. RFC 5321 §4.5.3.2
@@ -24,7 +22,7 @@ final class SmtpRelay implements Relay {
     private final InetSocketAddress server;
     private final Clock clock;
 
-    SmtpRelay(InetSocketAddress server, Clock clock) {
+    public SmtpRelay(InetSocketAddress server, Clock clock) {
         this.server = server;
         this.clock = clock;
     }

@@ -1,9 +1,8 @@
-package io.culver.standalone.server;
+package io.culver.lmtp.relay;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.lmtp.relay.AutomaticReply;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.sieve.MailLines;

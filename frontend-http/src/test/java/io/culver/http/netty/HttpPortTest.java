@@ -1,4 +1,4 @@
-package io.culver.standalone.server;
+package io.culver.http.netty;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -6,8 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
-import io.culver.standalone.config.Settings;
-import io.culver.standalone.server.netty.HttpPort;
+import io.micronaut.context.ApplicationContext;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -19,7 +18,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -39,18 +37,17 @@ class HttpPortTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     private static final Duration LONG = Duration.ofHours(1);
 
-    private final Settings settings = Settings.of(Map.of());
+    private final ApplicationContext context =
+            ApplicationContext.builder().banner(false).deduceEnvironment(false).start();
 
     @AfterEach
     void stop() {
-        settings.close();
+        context.close();
     }
 
     private HttpPort listen(InetSocketAddress address, Duration patience, Site site) {
         return new HttpPort(
-                settings.context(),
-                new HttpPort.Config(address, Optional.empty(), List.of(), patience),
-                site);
+                context, new HttpPort.Config(address, Optional.empty(), List.of(), patience), site);
     }
 
     private static Socket send(HttpPort port, String text) throws IOException {
