@@ -115,7 +115,7 @@ public final class MailboxService implements AutoCloseable {
         copy = StoreCopy.of(store, node.clock());
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
-        hooks.onSweep(owners::sweep);
+        hooks.onSweep(owners.retention()::sweep);
         watches = new Watches(owners, node.workload().inBackground(threads()), node.meters());
         dialogues = DialogueFollowers.of(new DialogueRules(node.clock()));
         unfollowPeers = node.peers().follow(dialogues.rules());

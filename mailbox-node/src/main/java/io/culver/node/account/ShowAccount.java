@@ -116,7 +116,7 @@ public record ShowAccount(
         AccountOwners owners = on.topic().owners();
         try {
             MailState state =
-                    switch (owners.status(id)) {
+                    switch (owners.statuses().of(id)) {
                         case OPEN, CLOSED -> MailState.OPEN;
                         case MOVING -> MailState.MOVING;
                         case FOLLOWING -> MailState.FOLLOWING;

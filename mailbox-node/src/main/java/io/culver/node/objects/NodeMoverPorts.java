@@ -42,7 +42,8 @@ public record NodeMoverPorts(
         try {
             return ContentAges.of(owners.peek(account));
         } catch (MailException failure) {
-            if (failure.error() == MailError.UNAVAILABLE && owners.isFollowing(account)) {
+            if (failure.error() == MailError.UNAVAILABLE
+                    && owners.statuses().isFollowing(account)) {
                 throw new MailException(MailError.NO_SUCH_ACCOUNT, "The account is not open yet");
             }
             throw failure;

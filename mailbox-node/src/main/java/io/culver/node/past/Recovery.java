@@ -122,7 +122,7 @@ public record Recovery(
                 operation.account(),
                 on,
                 account -> {
-                    on.topic().owners().requireOpen(account);
+                    on.topic().owners().statuses().requireOpen(account);
                     Recovered it = work.on(account, run);
                     return new Recovery(
                             preview,

@@ -255,7 +255,7 @@ class AccountRightsTest {
         ofA.run(new SetSharedAccount(ada, Switch.ON));
         ofA.run(new ChangeRetention(ada, Optional.of(new RetentionPeriod("12h"))));
         node.run(new SetActsForOthers(ada, Switch.ON));
-        node.core().mail().owners().hold(node.accounts().find(ada));
+        node.core().mail().owners().statuses().hold(node.accounts().find(ada));
 
         ShowAccount.Shown shown = ofA.run(new ShowAccount(ada));
 
@@ -290,7 +290,7 @@ class AccountRightsTest {
     @Test
     void resynchronizesAllAccountsThatAcceptChanges() {
         node.add("bob@b.example");
-        node.core().mail().owners().hold(node.accounts().find(ada));
+        node.core().mail().owners().statuses().hold(node.accounts().find(ada));
 
         var result = node.administrator("root").run(new ResyncAccount(Optional.empty(), true));
 

@@ -202,7 +202,7 @@ class ImportTasksTest extends TaskFixture {
                                         _ -> {}));
 
         assertTrue(Thread.interrupted(), failure::getMessage);
-        assertTrue(source.service.mail().owners().hold(id), "it accepted changes");
+        assertTrue(source.service.mail().owners().statuses().hold(id), "it accepted changes");
         refuses(MailError.NO_SUCH_ACCOUNT, () -> target.findAccount(ACCOUNT));
     }
 

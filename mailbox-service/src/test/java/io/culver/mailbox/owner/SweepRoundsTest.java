@@ -129,7 +129,7 @@ class SweepRoundsTest {
         var sweeps =
                 new SweepRounds(
                         rig.store().accounts().directory(),
-                        node::sweep,
+                        node.retention()::sweep,
                         rig.removals(node),
                         peers,
                         clock,
