@@ -1,6 +1,6 @@
 package io.culver.accounts;
 
-import io.culver.accounts.domains.StandardQuotas;
+import io.culver.accounts.hosting.StandardQuotas;
 import io.culver.accounts.session.OpenSessions;
 import io.culver.accounts.throttle.ThrottlePeers;
 import io.culver.proto.server.Streams;

@@ -7,18 +7,18 @@ import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.Recipients;
-import io.culver.accounts.directory.RecordedNames;
 import io.culver.accounts.directory.RecordingDirectory;
 import io.culver.accounts.directory.SharedWithAnyone;
-import io.culver.accounts.domains.HostedDomains;
-import io.culver.accounts.domains.StandardQuotas;
 import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.DirectoryGrpcService;
 import io.culver.accounts.grpc.SubmissionGrpcService;
 import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.StandardQuotas;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.limits.LoginHistoryLimits;
@@ -64,7 +64,7 @@ public final class AccountService implements AutoCloseable {
     private final Throttle throttle;
     private final RevokedLogins revoked;
     private final LoginHistory logins;
-    private final RecordedNames names;
+    private final LoginsByAccountId names;
     private final NameForms forms;
     private final AppPasswords appPasswords;
     private final SecondFactors secondFactors;
@@ -91,7 +91,7 @@ public final class AccountService implements AutoCloseable {
         RandomGenerator random = node.random();
         quotas = node.quotas();
         forms = new NameForms(config.defaultDomain());
-        names = new RecordedNames(plainStore.registry(), plainStore.directory(), forms, clock);
+        names = new LoginsByAccountId(plainStore.registry(), plainStore.directory(), forms, clock);
         domains = domains(plainStore, mail, node);
         store = decorated(plainStore, domains.directory(), config.credentialKeys(), clock);
         passwords =
@@ -199,7 +199,7 @@ public final class AccountService implements AutoCloseable {
         return domains;
     }
 
-    public RecordedNames names() {
+    public LoginsByAccountId names() {
         return names;
     }
 

@@ -262,7 +262,7 @@ class ArchitectureTest {
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
                         + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
-                        + "|HostedDomains|RecordedNames|LoginHistory|Registry|SharingRecords)";
+                        + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|SharingRecords)";
         check(
                 noClasses()
                         .that()

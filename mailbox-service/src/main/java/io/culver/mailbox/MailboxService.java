@@ -2,7 +2,7 @@ package io.culver.mailbox;
 
 import io.culver.accounts.AccountEnvironment;
 import io.culver.accounts.AccountService;
-import io.culver.accounts.domains.StandardQuotas;
+import io.culver.accounts.hosting.StandardQuotas;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.grpc.AdministrationToken;

@@ -3,8 +3,8 @@ package io.culver.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.DomainName;

@@ -1,10 +1,10 @@
 package io.culver.accounts.codec;
 
-import io.culver.accounts.domain.ExtraCredential;
-import io.culver.accounts.domain.ExtraCredential.ActsForOthers;
-import io.culver.accounts.domain.ExtraCredential.App;
-import io.culver.accounts.domain.ExtraCredential.ScramKeys;
-import io.culver.accounts.domain.ExtraCredential.SecondFactor;
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.access.ExtraCredential.ActsForOthers;
+import io.culver.accounts.access.ExtraCredential.App;
+import io.culver.accounts.access.ExtraCredential.ScramKeys;
+import io.culver.accounts.access.ExtraCredential.SecondFactor;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.proto.AppPasswordCodec;

@@ -1,7 +1,7 @@
 package io.culver.accounts.codec;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.culver.accounts.domain.Grant;
+import io.culver.accounts.access.Grant;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;

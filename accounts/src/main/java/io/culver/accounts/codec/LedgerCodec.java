@@ -1,11 +1,11 @@
 package io.culver.accounts.codec;
 
-import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domain.Membership;
-import io.culver.accounts.domain.Reservation;
-import io.culver.accounts.domain.Share;
-import io.culver.accounts.domain.Tally;
+import io.culver.accounts.hosting.ledger.DomainSettings;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.accounts.hosting.ledger.Membership;
+import io.culver.accounts.hosting.ledger.Reservation;
+import io.culver.accounts.hosting.ledger.Share;
+import io.culver.accounts.hosting.ledger.Tally;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.model.QuotaResource;

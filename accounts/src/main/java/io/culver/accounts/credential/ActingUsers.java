@@ -1,6 +1,6 @@
 package io.culver.accounts.credential;
 
-import io.culver.accounts.domain.ExtraCredential.ActsForOthers;
+import io.culver.accounts.access.ExtraCredential.ActsForOthers;
 import io.culver.model.AccountId;
 import java.util.function.BiConsumer;
 

@@ -1,7 +1,7 @@
 package io.culver.accounts.credential;
 
-import io.culver.accounts.domain.ExtraCredential;
-import io.culver.accounts.domain.ExtraCredential.App;
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.access.ExtraCredential.App;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.model.AccountId;

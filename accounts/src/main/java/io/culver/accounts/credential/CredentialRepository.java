@@ -1,7 +1,7 @@
 package io.culver.accounts.credential;
 
+import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.codec.CredentialCodec;
-import io.culver.accounts.domain.ExtraCredential;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.CredentialStore;
 import io.culver.accounts.store.StoredCredential;

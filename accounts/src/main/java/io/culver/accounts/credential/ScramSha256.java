@@ -2,7 +2,7 @@ package io.culver.accounts.credential;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.culver.accounts.domain.ExtraCredential.ScramKeys;
+import io.culver.accounts.access.ExtraCredential.ScramKeys;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import java.security.GeneralSecurityException;

@@ -1,7 +1,7 @@
 package io.culver.accounts.credential;
 
-import io.culver.accounts.domain.ExtraCredential;
-import io.culver.accounts.domain.ExtraCredential.SecondFactor;
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.access.ExtraCredential.SecondFactor;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;

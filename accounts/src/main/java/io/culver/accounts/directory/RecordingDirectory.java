@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A directory whose login names are also {@linkplain RecordedNames recorded by account}. */
-public record RecordingDirectory(AccountDirectory all, RecordedNames names)
+/** A directory whose login names are also {@linkplain LoginsByAccountId recorded by account}. */
+public record RecordingDirectory(AccountDirectory all, LoginsByAccountId names)
         implements AccountDirectory {
     @Override
     public boolean add(DirectoryEntry entry) {

@@ -1,10 +1,10 @@
 package io.culver.accounts.grpc;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.access.Grant.Right;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Recipient;
 import io.culver.accounts.directory.Recipients;
-import io.culver.accounts.domain.Grant.Right;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.login.Authenticator;

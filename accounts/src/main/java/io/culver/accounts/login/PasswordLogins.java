@@ -1,9 +1,9 @@
 package io.culver.accounts.login;
 
+import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.SecondFactors;
-import io.culver.accounts.domain.ExtraCredential;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.password.VerifiedCredentials;
 import io.culver.accounts.store.AccountDirectory;

@@ -1,11 +1,11 @@
 package io.culver.accounts.login;
 
+import io.culver.accounts.access.ExtraCredential;
+import io.culver.accounts.access.ExtraCredential.ScramKeys;
+import io.culver.accounts.access.ExtraCredential.SecondFactor;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.ScramNonces;
 import io.culver.accounts.credential.ScramSha256;
-import io.culver.accounts.domain.ExtraCredential;
-import io.culver.accounts.domain.ExtraCredential.ScramKeys;
-import io.culver.accounts.domain.ExtraCredential.SecondFactor;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.password.OpaqueString;
 import io.culver.accounts.password.Passwords;

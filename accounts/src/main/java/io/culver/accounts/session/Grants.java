@@ -2,8 +2,8 @@ package io.culver.accounts.session;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.accounts.access.Grant;
 import io.culver.accounts.codec.GrantCodec;
-import io.culver.accounts.domain.Grant;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;

@@ -3,8 +3,8 @@ package io.culver.accounts.credential;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.codec.CredentialCodec;
-import io.culver.accounts.domain.ExtraCredential;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
 import io.culver.model.login.AppPassword;

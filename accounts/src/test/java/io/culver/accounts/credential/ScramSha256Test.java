@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.accounts.domain.ExtraCredential.ScramKeys;
+import io.culver.accounts.access.ExtraCredential.ScramKeys;
 import io.culver.model.Octets;
 import io.culver.model.Secret;
 import io.culver.testkit.ManualClock;

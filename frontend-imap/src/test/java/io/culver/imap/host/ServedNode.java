@@ -1,9 +1,9 @@
 package io.culver.imap.host;
 
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.access.ExtraCredential.ScramKeys;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.ScramSha256;
-import io.culver.accounts.domain.ExtraCredential.ScramKeys;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.DirectoryEntry;

@@ -2,7 +2,7 @@ package io.culver.node.account;
 
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.password.Passwords;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.maildrop.AccountUidls;

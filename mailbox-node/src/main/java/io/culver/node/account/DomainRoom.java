@@ -1,8 +1,8 @@
 package io.culver.node.account;
 
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domain.Share;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.accounts.hosting.ledger.Share;
 import io.culver.model.DomainName;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount;

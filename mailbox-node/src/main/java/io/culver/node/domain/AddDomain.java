@@ -1,6 +1,6 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domain.DomainSettings;
+import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.model.DomainName;
 import io.culver.model.Release;
 import io.culver.node.account.QuotaAmount;

@@ -1,7 +1,7 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domain.Ledger;
+import io.culver.accounts.hosting.ledger.DomainSettings;
+import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.model.DomainName;
 import io.culver.model.QuotaLimits;
 import io.culver.model.QuotaResource;

@@ -1,6 +1,6 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domain.DomainSettings;
+import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.node.account.QuotaAmount;

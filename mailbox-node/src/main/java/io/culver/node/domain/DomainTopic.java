@@ -1,6 +1,6 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.mailbox.MailboxService;
 import io.culver.model.QuotaLimits;
 import io.culver.node.access.AccessTopic;

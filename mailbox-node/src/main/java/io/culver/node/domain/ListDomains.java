@@ -1,6 +1,6 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.model.DomainName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;

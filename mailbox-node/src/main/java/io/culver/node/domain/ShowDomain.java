@@ -1,7 +1,7 @@
 package io.culver.node.domain;
 
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.node.access.Administrator;

@@ -1,7 +1,7 @@
 package io.culver.node.listing;
 
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.node.access.Access;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.accounts.domain.DomainSettings;
+import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;

@@ -2,7 +2,7 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.culver.accounts.domain.Grant;
+import io.culver.accounts.access.Grant;
 import io.culver.accounts.session.Grants;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;

@@ -1,7 +1,7 @@
 package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
-import io.culver.accounts.domain.Grant;
+import io.culver.accounts.access.Grant;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.proto.IdCodec;

@@ -1,6 +1,6 @@
 package io.culver.mailbox.grpc;
 
-import io.culver.accounts.domain.Grant;
+import io.culver.accounts.access.Grant;
 import io.culver.accounts.session.Grants;
 import io.culver.mailbox.limits.OriginLimits;
 import io.culver.mailbox.owner.CallOrigin;

@@ -1,7 +1,7 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.accounts.directory.Accounts;
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;

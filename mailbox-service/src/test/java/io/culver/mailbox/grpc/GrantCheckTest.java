@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
-import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.access.Grant.Right;
 import io.culver.accounts.session.Grants;
 import io.culver.model.AccountUse;
 import io.culver.model.LoginName;

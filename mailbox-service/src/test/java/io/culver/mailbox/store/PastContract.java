@@ -135,7 +135,7 @@ public abstract class PastContract extends AccountContract {
 
         AccountOwners node = node();
         AccountOwner owner = ownerOn(node);
-        var then = owner.past().at(clock.instant().minus(Duration.ofDays(13))).requireMailbox(A);
+        var then = owner.at(clock.instant().minus(Duration.ofDays(13))).requireMailbox(A);
         List<NewMessage> expunged = NewMessage.all(then.messages()).subList(0, 1);
         execute(
                 owner,

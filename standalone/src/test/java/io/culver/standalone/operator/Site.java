@@ -109,7 +109,8 @@ final class Site implements AutoCloseable {
     }
 
     boolean acceptsChanges(AccountId id) {
-        return server.node().orElseThrow().core().mail().owners().statuses().of(id) == Head.Status.OPEN;
+        return server.node().orElseThrow().core().mail().owners().statuses().of(id)
+                == Head.Status.OPEN;
     }
 
     List<Expected> all(boolean areDeleted) {

@@ -1,6 +1,6 @@
 package io.culver.node.event.feed;
 
-import io.culver.accounts.directory.RecordedNames;
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
@@ -33,7 +33,7 @@ public record EventEnvironment(
         LogPositions positions,
         Registry registry,
         StoredSecrets secrets,
-        RecordedNames names,
+        LoginsByAccountId names,
         LoginHistory logins,
         Peers peers,
         StoreCopy copy,

@@ -1,6 +1,6 @@
 package io.culver.node.event.feed;
 
-import io.culver.accounts.directory.RecordedNames;
+import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.receiver.StoredPositions;
@@ -51,7 +51,7 @@ public final class Receivers {
             Optional<URI> address,
             Optional<EventReceiver.Owner> owner) {
         requireRoom(name, stored.all());
-        RecordedNames names = node.names();
+        LoginsByAccountId names = node.names();
         names.recordAll(entry ->
                 name.domain().isEmpty() || names.domainOf(entry.login()).equals(name.domain()));
         List<EventReceiver> others = stored.all();

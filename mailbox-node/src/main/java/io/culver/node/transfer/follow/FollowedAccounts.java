@@ -1,6 +1,6 @@
 package io.culver.node.transfer.follow;
 
-import io.culver.accounts.domains.HostedDomains;
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.contents.AppendMessages;

@@ -1,6 +1,6 @@
 package io.culver.node.transfer.move;
 
-import io.culver.accounts.domain.ExtraCredential;
+import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.store.StoredCredential;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;

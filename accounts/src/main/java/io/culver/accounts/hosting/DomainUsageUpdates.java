@@ -1,11 +1,11 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domain.Membership;
-import io.culver.accounts.domain.Reservation;
-import io.culver.accounts.domain.Share;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.accounts.hosting.ledger.Membership;
+import io.culver.accounts.hosting.ledger.Reservation;
+import io.culver.accounts.hosting.ledger.Share;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
@@ -32,16 +32,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the ledgers true while accounts change. A change has three steps: it <i>reserves</i> its
- * share in the ledger, is carried out, and is <i>settled</i> by what the directory and the
- * account's log say then. So a change that fails, or whose node dies, needs no undoing: whoever
- * settles it finds out what has happened. Thread-safe.
+ * Updates how many accounts and how much storage quota a mail domain uses, when an account is
+ * added, changed or deleted. The domain's {@link Ledger} stores this usage. A change has three
+ * steps: it <i>reserves</i> its share in the ledger, is carried out, and is <i>settled</i> by what
+ * the directory and the account's log say then. So a change that fails, or whose node dies, needs
+ * no undoing: whoever settles it finds out what has happened. Thread-safe.
  *
  * <p>Invariant: the tally is the sum of the memberships of the present count, except that it has
  * {@link Reservation#before} for each account with a reservation.
  */
-final class Bookkeeper {
-    private static final Logger log = LoggerFactory.getLogger(Bookkeeper.class);
+final class DomainUsageUpdates {
+    private static final Logger log = LoggerFactory.getLogger(DomainUsageUpdates.class);
 
     private final DomainRows rows;
     private final LedgerChanges ledgers;
@@ -52,7 +53,7 @@ final class Bookkeeper {
     private final Clock clock;
     private final RandomGenerator random;
 
-    Bookkeeper(
+    DomainUsageUpdates(
             DomainRows rows,
             LedgerChanges ledgers,
             AccountDirectory directory,

@@ -1,4 +1,4 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import io.culver.accounts.limits.DomainLimits;
 import java.util.Collection;

@@ -1,7 +1,7 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.domain.Share;
+import io.culver.accounts.hosting.ledger.Share;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
@@ -32,19 +32,19 @@ final class LimitedDirectory implements AccountDirectory {
     private final AccountDirectory all;
     private final NameForms forms;
     private final DomainIndex index;
-    private final Bookkeeper books;
+    private final DomainUsageUpdates usageUpdates;
     private final StandardQuotas quotas;
 
     LimitedDirectory(
             AccountDirectory all,
             NameForms forms,
             DomainIndex index,
-            Bookkeeper books,
+            DomainUsageUpdates usageUpdates,
             StandardQuotas quotas) {
         this.all = all;
         this.forms = forms;
         this.index = index;
-        this.books = books;
+        this.usageUpdates = usageUpdates;
         this.quotas = quotas;
     }
 
@@ -52,7 +52,7 @@ final class LimitedDirectory implements AccountDirectory {
     public void requireRoom(LoginName login, Map<QuotaResource, QuotaSetting> quota) {
         forms.domainOf(login)
                 .filter(_ -> index.isKept())
-                .flatMap(books::settleAbandoned)
+                .flatMap(usageUpdates::settleAbandoned)
                 .flatMap(it -> it.refusalOfAnother(Share.of(quota)))
                 .filter(_ -> all.find(login).isEmpty())
                 .ifPresent(refusal -> {
@@ -81,7 +81,8 @@ final class LimitedDirectory implements AccountDirectory {
         Supplier<Outcome> write = () -> all.replace(entry, next);
         if (forms.domainOf(entry.login()).equals(forms.domainOf(next.login()))) {
             var change =
-                    Bookkeeper.Change.none(entry.account(), List.of(next.login(), entry.login()));
+                    DomainUsageUpdates.Change.none(
+                            entry.account(), List.of(next.login(), entry.login()));
             return changing(change, Optional.of(next), write);
         }
         // The old domain first: its reservation keeps the account's quota from changing.
@@ -101,16 +102,16 @@ final class LimitedDirectory implements AccountDirectory {
 
     private <T> T entering(DirectoryEntry entry, Supplier<T> write) {
         var change =
-                new Bookkeeper.Change(
+                new DomainUsageUpdates.Change(
                         entry.account(),
                         List.of(entry.login()),
-                        _ -> books.shareOf(entry.account()));
+                        _ -> usageUpdates.shareOf(entry.account()));
         return changing(change, Optional.of(entry), write);
     }
 
     private <T> T leaving(DirectoryEntry entry, Supplier<T> write) {
         var change =
-                new Bookkeeper.Change(
+                new DomainUsageUpdates.Change(
                         entry.account(), List.of(entry.login()), _ -> new Share.None());
         return changing(change, Optional.empty(), write);
     }
@@ -121,7 +122,7 @@ final class LimitedDirectory implements AccountDirectory {
      * @param next the account with its new name, if it gets one
      */
     private <T> T changing(
-            Bookkeeper.Change change, Optional<DirectoryEntry> next, Supplier<T> write) {
+            DomainUsageUpdates.Change change, Optional<DirectoryEntry> next, Supplier<T> write) {
         Optional<DomainName> domain = forms.domainOf(change.names().getFirst());
         if (domain.isEmpty()) {
             return write.get();
@@ -132,21 +133,23 @@ final class LimitedDirectory implements AccountDirectory {
                 return write.get();
             }
             next.map(DomainIndex.Name::of).ifPresent(index::add);
-            return books.within(domain.get(), change, write);
+            return usageUpdates.within(domain.get(), change, write);
         } finally {
             finish(domain.get(), change, isIndexed);
         }
     }
 
-    private void finish(DomainName domain, Bookkeeper.Change change, boolean wasIndexed) {
+    private void finish(DomainName domain, DomainUsageUpdates.Change change, boolean wasIndexed) {
         try {
             if (index.isKept()) {
                 change.names()
                         .forEach(it -> index.update(new DomainIndex.Name(it, change.account())));
                 if (!wasIndexed) { // the first domain was added meanwhile
-                    books.count(
+                    usageUpdates.count(
                             domain,
-                            List.of(Bookkeeper.Change.none(change.account(), change.names())));
+                            List.of(
+                                    DomainUsageUpdates.Change.none(
+                                            change.account(), change.names())));
                 }
             }
         } catch (MailException failure) {

@@ -1,14 +1,14 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domain.Reservation;
-import io.culver.accounts.domain.Share;
-import io.culver.accounts.domain.Tally;
+import io.culver.accounts.hosting.ledger.DomainSettings;
+import io.culver.accounts.hosting.ledger.Reservation;
+import io.culver.accounts.hosting.ledger.Share;
+import io.culver.accounts.hosting.ledger.Tally;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.model.AccountId;

@@ -1,4 +1,4 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;

@@ -24,15 +24,15 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class RecordedNamesTest {
+class LoginsByAccountIdTest {
     private static final AccountId ACCOUNT = new AccountId(new UUID(0, 1));
     private static final LoginName ADA = new LoginName("ada@a.example");
     private static final LoginName MOVED = new LoginName("ada@b.example");
 
     private final ManualClock clock = new ManualClock();
     private final AccountStore store = MemoryAccountStore.open();
-    private final RecordedNames names =
-            new RecordedNames(store.registry(), store.directory(), new NameForms(""), clock);
+    private final LoginsByAccountId names =
+            new LoginsByAccountId(store.registry(), store.directory(), new NameForms(""), clock);
     private final AccountDirectory directory = new RecordingDirectory(store.directory(), names);
 
     private static DirectoryEntry entry(LoginName login) {

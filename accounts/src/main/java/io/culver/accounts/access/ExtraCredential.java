@@ -1,4 +1,4 @@
-package io.culver.accounts.domain;
+package io.culver.accounts.access;
 
 import io.culver.model.Octets;
 import io.culver.model.login.AppPassword;

@@ -1,6 +1,6 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
-import io.culver.accounts.domain.Ledger;
+import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;

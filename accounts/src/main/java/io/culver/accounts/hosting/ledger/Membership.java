@@ -1,4 +1,4 @@
-package io.culver.accounts.domain;
+package io.culver.accounts.hosting.ledger;
 
 import io.culver.model.LoginName;
 

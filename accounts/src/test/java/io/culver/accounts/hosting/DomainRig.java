@@ -1,4 +1,4 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -6,7 +6,7 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
 import io.culver.accounts.directory.MemoryMail;
 import io.culver.accounts.directory.NameForms;
-import io.culver.accounts.domain.Tally;
+import io.culver.accounts.hosting.ledger.Tally;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;

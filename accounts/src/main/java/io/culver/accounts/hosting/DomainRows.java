@@ -1,8 +1,8 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import io.culver.accounts.codec.LedgerCodec;
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domain.Membership;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.accounts.hosting.ledger.Membership;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.Registry;

@@ -34,12 +34,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Leads from the id of an account to its login name, which the directory cannot. Nothing is
- * recorded until {@link #recordAll} is first called; from then on, each new name is recorded before
- * the directory has it. The directory decides whether a record is right. Thread-safe.
+ * An index that finds an account's login name by the account's id. The directory cannot be searched
+ * by id. Nothing is recorded until {@link #recordAll} is first called; from then on, each new name
+ * is recorded before the directory has it. The directory decides whether a record is right.
+ * Thread-safe.
  */
-public final class RecordedNames {
-    private static final Logger log = LoggerFactory.getLogger(RecordedNames.class);
+public final class LoginsByAccountId {
+    private static final Logger log = LoggerFactory.getLogger(LoginsByAccountId.class);
 
     /** Exists once names are recorded. The sections of the records begin with its section. */
     private static final Row IN_USE = new Row("names", "in-use", Octets.wrap(new byte[] {1}));
@@ -50,7 +51,7 @@ public final class RecordedNames {
     private final Clock clock;
     private final Cache<AccountId, Set<DomainName>> domains;
 
-    public RecordedNames(
+    public LoginsByAccountId(
             Registry registry, AccountDirectory directory, NameForms forms, Clock clock) {
         this.registry = registry;
         this.directory = directory;
@@ -197,7 +198,7 @@ public final class RecordedNames {
     private void update(AccountId account, UnaryOperator<Optional<PastNames>> change) {
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
             Optional<Row> row = row(account);
-            Optional<PastNames> before = row.flatMap(RecordedNames::read);
+            Optional<PastNames> before = row.flatMap(LoginsByAccountId::read);
             Optional<PastNames> after = change.apply(before);
             if (after.equals(before)) {
                 return;
@@ -214,7 +215,7 @@ public final class RecordedNames {
     }
 
     private Optional<PastNames> stored(AccountId account) {
-        return row(account).flatMap(RecordedNames::read);
+        return row(account).flatMap(LoginsByAccountId::read);
     }
 
     /** A damaged record counts as none, so that the account still accepts changes. */

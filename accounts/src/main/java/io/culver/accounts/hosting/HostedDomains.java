@@ -1,11 +1,11 @@
-package io.culver.accounts.domains;
+package io.culver.accounts.hosting;
 
 import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.directory.NewNames;
-import io.culver.accounts.domain.DomainSettings;
-import io.culver.accounts.domain.Ledger;
-import io.culver.accounts.domain.Share;
+import io.culver.accounts.hosting.ledger.DomainSettings;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.accounts.hosting.ledger.Share;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
@@ -38,7 +38,7 @@ public final class HostedDomains {
     private final DomainRows rows;
     private final LedgerChanges ledgers;
     private final DomainIndex index;
-    private final Bookkeeper books;
+    private final DomainUsageUpdates usageUpdates;
     private final AccountDirectory directory;
 
     /**
@@ -60,8 +60,9 @@ public final class HostedDomains {
         rows = new DomainRows(registry);
         ledgers = new LedgerChanges(rows, random);
         index = new DomainIndex(registry, all, forms);
-        books = new Bookkeeper(rows, ledgers, all, forms, mail, quotas, clock, random);
-        directory = new LimitedDirectory(all, forms, index, books, quotas);
+        usageUpdates =
+                new DomainUsageUpdates(rows, ledgers, all, forms, mail, quotas, clock, random);
+        directory = new LimitedDirectory(all, forms, index, usageUpdates, quotas);
     }
 
     /** The directory that all changes must go through. */
@@ -132,7 +133,8 @@ public final class HostedDomains {
      */
     public Ledger set(DomainName domain, UnaryOperator<DomainSettings> change) {
         DomainSettings before =
-                books.settleAbandoned(domain)
+                usageUpdates
+                        .settleAbandoned(domain)
                         .filter(Ledger::isAdded)
                         .orElseThrow(HostedDomains::unknown)
                         .settings();
@@ -298,11 +300,11 @@ public final class HostedDomains {
                                                                     Collectors.mapping(
                                                                             DomainIndex.Name::login,
                                                                             Collectors.toList())));
-                                    books.count(
+                                    usageUpdates.count(
                                             domain,
                                             accounts.entrySet().stream()
                                                     .map(it ->
-                                                            Bookkeeper.Change.none(
+                                                            DomainUsageUpdates.Change.none(
                                                                     it.getKey(), it.getValue()))
                                                     .toList());
                                     progress.run();
@@ -332,9 +334,9 @@ public final class HostedDomains {
             return write.get();
         }
         var change =
-                new Bookkeeper.Change(
+                new DomainUsageUpdates.Change(
                         entry.account(), List.of(entry.login()), _ -> Share.of(settings));
-        return books.within(
+        return usageUpdates.within(
                 domain.get(),
                 change,
                 () -> {
