@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.context.exceptions.BeanContextException;
 import java.util.HashMap;
@@ -50,6 +51,8 @@ public final class Settings implements AutoCloseable {
         all.put("endpoints.prometheus.enabled", true);
         all.put("endpoints.prometheus.sensitive", false);
         all.put("micronaut.metrics.enabled", true);
+        // The server binds these itself, so that it can unbind them.
+        all.put("micronaut.metrics.binders.logback.enabled", false);
         all.put("micronaut.metrics.export.prometheus.enabled", true);
         ApplicationContext context =
                 ApplicationContext.builder()
@@ -248,6 +251,8 @@ public final class Settings implements AutoCloseable {
 
     @Override
     public void close() {
+        // Micronaut leaves this listener at the JVM, where it keeps all that gauges measure.
+        context.getActiveBeanRegistrations(JvmGcMetrics.class).forEach(it -> it.getBean().close());
         context.close();
     }
 }

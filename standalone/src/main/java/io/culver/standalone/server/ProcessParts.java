@@ -31,6 +31,7 @@ final class ProcessParts {
         this.meters = settings.context().getBean(MeterRegistry.class);
         this.tracing = Tracing.of(settings.tracing(), settings.server().role(), closers);
         this.management = new Management(settings);
+        closers.add(new LogMetrics(meters));
     }
 
     Settings settings() {

@@ -150,9 +150,19 @@ final class BatchUploads {
                 throw new MailException(
                         MailError.OUTCOME_UNKNOWN, "the service ended the call without a response");
             }
+            finish(call);
             return response;
         } catch (InterruptedException e) {
             throw ServiceCalls.interrupted(call);
+        }
+    }
+
+    /** Reads the status. Otherwise the timer of the deadline keeps the call in memory. */
+    private static void finish(BlockingClientCall<?, ?> call) throws InterruptedException {
+        try {
+            call.read();
+        } catch (StatusException _) {
+            // The response has confirmed that the batch is stored.
         }
     }
 
