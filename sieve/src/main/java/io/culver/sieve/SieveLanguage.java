@@ -60,6 +60,7 @@ public record SieveLanguage(RunLimits limits) implements ScriptLanguage {
         int most = 0;
         for (Call call : calls) {
             if (call.name().equals("redirect")
+                    && !call.arguments().isEmpty()
                     && call.arguments().getLast() instanceof Argument.Strings address) {
                 addresses.add(address.values());
             }

@@ -6,6 +6,7 @@ import io.culver.sieve.extension.DateExtension;
 import io.culver.sieve.extension.DuplicateExtension;
 import io.culver.sieve.extension.EditHeaderExtension;
 import io.culver.sieve.extension.EnvironmentExtension;
+import io.culver.sieve.extension.IhaveExtension;
 import io.culver.sieve.extension.ImapFlagsExtension;
 import io.culver.sieve.extension.IncludeExtension;
 import io.culver.sieve.extension.MailboxExtension;
@@ -36,6 +37,7 @@ public final class SieveScript {
                             new DuplicateExtension(),
                             new EditHeaderExtension(),
                             new EnvironmentExtension(),
+                            new IhaveExtension(),
                             new ImapFlagsExtension(),
                             new IncludeExtension(),
                             new MailboxExtension(),

@@ -25,6 +25,8 @@ public final class Arguments {
     /** The arguments that have not been taken yet, in the order of the script. */
     private final List<Argument> left;
 
+    private final List<TestedCapabilities.Use> deferred = new ArrayList<>();
+
     /** Where the last of the taken tags is. */
     private Position lastTag = Position.START;
 
@@ -57,7 +59,17 @@ public final class Arguments {
 
     /** Checks that the script requires the capability of something that it uses. */
     public void check(String used, String capability) {
-        compiler.check(call.at(), used, capability);
+        compiler.check(call.at(), used, capability).ifPresent(deferred::add);
+    }
+
+    /** The uses of capabilities that only {@code ihave} enables. */
+    List<TestedCapabilities.Use> deferred() {
+        return List.copyOf(deferred);
+    }
+
+    /** A test that enables these capabilities if all of them exist. RFC 5463 §4 */
+    public Condition having(List<String> capabilities) {
+        return compiler.having(capabilities);
     }
 
     // Tags
@@ -114,7 +126,7 @@ public final class Arguments {
         int found = -1;
         for (int i = 0; i < left.size(); i++) {
             if (left.get(i) instanceof Argument.Tag(var at, String name) && name.equals(tag)) {
-                compiler.check(at, ":" + tag, capability);
+                compiler.check(at, ":" + tag, capability).ifPresent(deferred::add);
                 if (found >= 0) {
                     throw new SieveException(at, ":" + tag + " is repeated");
                 }
@@ -219,8 +231,12 @@ public final class Arguments {
      */
     public Command loop(Optional<String> name) {
         compiler.loops().add(name);
-        Command block = block();
-        compiler.loops().removeLast();
+        Command block;
+        try {
+            block = block();
+        } finally {
+            compiler.loops().removeLast();
+        }
         long steps = steps(call);
         return run -> {
             run.spend(steps);

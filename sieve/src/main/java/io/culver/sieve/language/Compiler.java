@@ -11,14 +11,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** Checks the commands of one script. RFC 5228 §2.10 */
 public final class Compiler {
     private static final String REQUIRE = "require";
 
+    /** These change how strings are read, so {@code ihave} cannot enable them. RFC 5463 §4 */
+    private static final Set<String> ONLY_BY_REQUIRE = Set.of("encoded-character", "variables");
+
     private final Grammar grammar;
     private final String text;
     private final Set<String> required = new HashSet<>();
+    private final TestedCapabilities tested = new TestedCapabilities();
 
     /** The names of the loops around the current command, from the outermost; empty for none. */
     private final List<Optional<String>> loops = new ArrayList<>();
@@ -56,7 +61,25 @@ public final class Compiler {
     }
 
     boolean requires(String capability) {
-        return capability.equals(Grammar.NONE) || required.contains(capability);
+        return capability.equals(Grammar.NONE)
+                || required.contains(capability)
+                || tested.mayEnable(capability);
+    }
+
+    /** The test {@code ihave} for these capabilities. */
+    Condition having(List<String> capabilities) {
+        boolean hasAll =
+                capabilities.stream()
+                        .allMatch(it ->
+                                ONLY_BY_REQUIRE.contains(it)
+                                        ? required.contains(it)
+                                        : grammar.has(it));
+        return hasAll
+                ? tested.enabling(
+                        capabilities.stream()
+                                .flatMap(it -> grammar.grantedBy(it).stream())
+                                .toList())
+                : tested.failing();
     }
 
     /** {@code require <capabilities: string-list>} RFC 5228 §3.2 */
@@ -140,36 +163,67 @@ public final class Compiler {
                             call.at(), "require must come before all other commands");
             case "elsif", "else" ->
                     throw new SieveException(call.at(), call.name() + " must follow an if");
-            default -> parse(call, "command", grammar.command(call.name()));
+            default -> {
+                Function<Run, Command> command =
+                        checked(call, "command", grammar.command(call.name()));
+                yield run -> command.apply(run).run(run);
+            }
         };
     }
 
     Condition test(Call call) {
-        Condition test = parse(call, "test", grammar.test(call.name()));
+        Function<Run, Condition> test = checked(call, "test", grammar.test(call.name()));
         return run -> {
             run.spend(1);
-            return test.holds(run);
+            return test.apply(run).holds(run);
         };
     }
 
-    private <T> T parse(Call call, String kind, Optional<Grammar.Entry<T>> found) {
+    /** Checks a command or test. The result makes the checks that {@code ihave} defers to a run. */
+    private <T> Function<Run, T> checked(Call call, String kind, Optional<Grammar.Entry<T>> found) {
+        try {
+            return parse(call, kind, found);
+        } catch (SieveException error) {
+            if (!tested.isAnyMissing()) {
+                throw error;
+            }
+            return _ -> {
+                throw error;
+            };
+        }
+    }
+
+    private <T> Function<Run, T> parse(Call call, String kind, Optional<Grammar.Entry<T>> found) {
         Grammar.Entry<T> entry =
                 found.orElseThrow(() ->
                         new SieveException(
                                 call.at(), "unknown " + kind + " \"" + call.name() + "\""));
-        check(call.at(), call.name(), entry.capability());
         var in = new Arguments(call, this);
+        in.check(call.name(), entry.capability());
         T parsed = entry.syntax().parse(in);
         in.end();
-        return parsed;
+        List<TestedCapabilities.Use> uses = in.deferred();
+        if (uses.isEmpty()) {
+            return _ -> parsed;
+        }
+        return run -> {
+            tested.check(run, uses);
+            return parsed;
+        };
     }
 
-    /** Checks that the script requires the capability of something that it uses. */
-    void check(Position at, String used, String capability) {
+    /**
+     * Checks that the script requires the capability of something that it uses. Returns the use if
+     * only a run can check it.
+     */
+    Optional<TestedCapabilities.Use> check(Position at, String used, String capability) {
         if (!requires(capability)) {
             throw new SieveException(
                     at, used + " needs: require \"" + capability + "\"; at the beginning");
         }
+        return tested.mayEnable(capability) && !required.contains(capability)
+                ? Optional.of(new TestedCapabilities.Use(at, used, capability))
+                : Optional.empty();
     }
 
     private record Step(Position at, Command command) {}

@@ -92,7 +92,12 @@ public final class Matching {
         List<Template> keys = in.texts(what);
         if (type == Type.REGEX) {
             keys.forEach(key ->
-                    key.constant().ifPresent(it -> PosixPattern.parse(it, false, in::error)));
+                    key.constant()
+                            .ifPresent(it ->
+                                    PosixPattern.parse(
+                                            it,
+                                            comparator == Comparator.ASCII_CASEMAP,
+                                            in::error)));
         }
         return keys;
     }

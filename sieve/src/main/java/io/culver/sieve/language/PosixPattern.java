@@ -200,6 +200,9 @@ final class PosixPattern {
         }
         int first = element();
         int last = !text.startsWith("-]", at) && take('-') ? element() : first;
+        if (ignoresCase && first >= 'a' && first <= 'z' && last < 'a') {
+            first = Character.toUpperCase(first); // [a-Z] is [A-Z]
+        }
         if (first > last) {
             throw refusal("has a range that descends");
         }
