@@ -148,7 +148,7 @@ final class Extensions {
             Pop3Config pop3, Pop3Login login, ImapConfig config, MailStore store) {
         return List.of(
                 new Pop3(),
-                login.opening(session -> Maildrop.open(session, pop3)),
+                login.opening(session -> Maildrop.open(session, pop3), Pop3::listMechanisms),
                 new ExternalExtension(config.login()),
                 new OauthExtension(config.login()),
                 new ScramExtension(config.login(), store));

@@ -48,7 +48,12 @@ final class Authenticate implements Command.NotAuthenticated<Authenticate.Reques
     /** {@code authenticate = "AUTHENTICATE" SP auth-type [SP initial-resp]} RFC 9051 §9 */
     @Override
     public Request parse(ArgumentReader in) {
-        Optional<Mechanism> mechanism = in.space().keyword(mechanisms);
+        return arguments(in.space());
+    }
+
+    /** Reads what follows the first space. */
+    Request arguments(ArgumentReader in) {
+        Optional<Mechanism> mechanism = in.keyword(mechanisms);
         return new Request(
                 mechanism,
                 in.isAtEnd()

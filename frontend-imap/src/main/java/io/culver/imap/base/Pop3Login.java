@@ -16,6 +16,7 @@ import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.Secret;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -47,8 +48,10 @@ public final class Pop3Login {
      * Returns the commands.
      *
      * @param maildrop opens the mail of a user who has logged in, or logs them out and throws
+     * @param listing responds to AUTH without an argument
      */
-    public Extension opening(Consumer<Session> maildrop) {
+    public Extension opening(
+            Consumer<Session> maildrop, BiFunction<Session, Responder, Reply> listing) {
         Logins all = logins.apply(maildrop);
         return grammar -> {
             grammar.capability("STLS", Session::canStartTls)
@@ -58,7 +61,7 @@ public final class Pop3Login {
                     .command(new StartTls("STLS"))
                     .command(new User(config, all))
                     .command(new Pass(config, all))
-                    .command(new Auth(new Authenticate(grammar.mechanisms(), all)));
+                    .command(new Auth(new Authenticate(grammar.mechanisms(), all), listing));
             config.add(new PlainMechanism(config), grammar);
             config.add(new LoginMechanism(config), grammar);
         };
@@ -117,24 +120,32 @@ public final class Pop3Login {
         }
     }
 
-    private record Auth(Authenticate authenticate)
-            implements Command.NotAuthenticated<Authenticate.Request> {
+    private record Auth(Authenticate authenticate, BiFunction<Session, Responder, Reply> listing)
+            implements Command.NotAuthenticated<Auth.Request> {
+        /**
+         * @param login empty if the client asks for the mechanisms
+         */
+        record Request(Optional<Authenticate.Request> login) {}
+
         @Override
         public Signature signature() {
             return Signature.of("AUTH", Signature.Trait.LONG_BEFORE_LOGIN);
         }
 
         @Override
-        public Authenticate.Request parse(ArgumentReader in) {
-            return authenticate.parse(in);
+        public Request parse(ArgumentReader in) {
+            boolean hasArgument = !in.isAtEnd() && !in.space().isAtEnd();
+            return new Request(
+                    hasArgument ? Optional.of(authenticate.arguments(in)) : Optional.empty());
         }
 
         @Override
-        public Reply run(
-                Authenticate.Request request, State.NotAuthenticated state, Responder out) {
+        public Reply run(Request request, State.NotAuthenticated state, Responder out) {
             state.session().attach(null);
             state.session().identify(PROGRAM);
-            return authenticate.run(request, state, out);
+            return request.login()
+                    .map(it -> authenticate.run(it, state, out))
+                    .orElseGet(() -> listing.apply(state.session(), out));
         }
     }
 }

@@ -63,18 +63,35 @@ public final class Pop3 implements Extension {
     private static Reply capabilities(Session session, Responder out) {
         List<String> lines = new ArrayList<>(session.grammar().capabilities(session));
         lines.removeIf(it -> it.startsWith(MECHANISM));
-        List<String> mechanisms =
-                session.grammar().mechanisms().all().stream()
-                        .filter(it -> it.isOffered(session))
-                        .map(Mechanism::name)
-                        .toList();
-        if (!mechanisms.isEmpty() && (session.canLogIn() || session.isLoggedIn())) {
+        List<String> mechanisms = mechanisms(session);
+        if (!mechanisms.isEmpty()) {
             lines.add("SASL " + String.join(" ", mechanisms));
         }
         return Pop3Dialect.multiLine(
                 "Capabilities follow",
                 response -> lines.forEach(it -> response.atom(it).crlf()),
                 out);
+    }
+
+    /**
+     * The response to AUTH without an argument. No RFC has it, but programs older than CAPA ask so.
+     */
+    public static Reply listMechanisms(Session session, Responder out) {
+        List<String> lines = mechanisms(session);
+        return Pop3Dialect.multiLine(
+                "Mechanisms follow",
+                response -> lines.forEach(it -> response.atom(it).crlf()),
+                out);
+    }
+
+    private static List<String> mechanisms(Session session) {
+        if (!session.canLogIn() && !session.isLoggedIn()) {
+            return List.of();
+        }
+        return session.grammar().mechanisms().all().stream()
+                .filter(it -> it.isOffered(session))
+                .map(Mechanism::name)
+                .toList();
     }
 
     // Deviates from RFC 6856 §2.1: without this command, too, messages are sent as they are stored.

@@ -90,6 +90,21 @@ class Pop3LoginTest {
     }
 
     @Test
+    void authWithoutAnArgumentListsTheMechanisms() throws IOException {
+        try (Pop3Client client = Pop3Client.connect(plain)) {
+            assertEquals(List.of(), client.lines("AUTH"));
+        }
+        try (Pop3Client client = Pop3Client.connectTls(tls)) {
+            for (String command : List.of("AUTH", "AUTH ")) {
+                assertEquals(
+                        logins(client).getLast(),
+                        "SASL " + String.join(" ", client.lines(command)));
+            }
+            client.logIn(host.login(), CulverHost.PASSWORD).play("C: AUTH\nS: -ERR");
+        }
+    }
+
+    @Test
     void logsInBySasl() throws IOException {
         String secret = base64("\0" + host.login() + "\0" + CulverHost.PASSWORD);
         for (String exchange :
