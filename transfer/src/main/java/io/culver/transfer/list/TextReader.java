@@ -9,6 +9,8 @@ import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
+import java.util.Set;
 
 /**
  * Decodes a file as {@link TextFile} describes, piece by piece. Drops byte order marks, also those
@@ -21,7 +23,13 @@ final class TextReader extends Reader {
     private static final char END_OF_FILE = 0x1A;
     private static final String LINE_ENDS = "\n\r\u0085\u2028\u2029";
 
+    /** The first octets of a ZIP archive, such as .xlsx and .ods, and those of .xls. */
+    private static final Set<String> WORKBOOKS = Set.of("504b0304", "d0cf11e0");
+
+    private static final int FIRST_OCTETS = 4;
+
     private final Reader decoded;
+    private final boolean isWorkbook;
     private final String file;
     private final char[] buffer = new char[8192];
     private int position;
@@ -33,10 +41,11 @@ final class TextReader extends Reader {
      * @param file its name, for the user
      */
     TextReader(InputStream octets, String file) throws IOException {
-        var stream = new PushbackInputStream(octets, 2);
-        byte[] first = stream.readNBytes(2);
+        var stream = new PushbackInputStream(octets, FIRST_OCTETS);
+        byte[] first = stream.readNBytes(FIRST_OCTETS);
         stream.unread(first);
         this.decoded = new InputStreamReader(stream, charset(first).newDecoder());
+        this.isWorkbook = WORKBOOKS.contains(HexFormat.of().formatHex(first));
         this.file = file;
     }
 
@@ -98,6 +107,11 @@ final class TextReader extends Reader {
     }
 
     private InvalidInputException notText() {
+        if (isWorkbook) {
+            return new InvalidInputException(
+                    file
+                            + " is a workbook or an archive, not text: save the sheet as \"CSV UTF-8\"");
+        }
         return new InvalidInputException(
                 file + " is not in UTF-8: save it so, in a spreadsheet as \"CSV UTF-8\"");
     }

@@ -75,6 +75,7 @@ final class MailFiles implements MailSource {
     }
 
     private void readFiles(MailVisitor visitor) {
+        reportFlagsOfCyrus(visitor);
         plan.folders().forEach(visitor::folder);
         try (FileTree tree = FileTree.of(path, names)) {
             var single = new SingleMessages(survey, tree.keep(survey.attachments().paths()), clock);
@@ -90,6 +91,20 @@ final class MailFiles implements MailSource {
             reading.reportMissing();
         } catch (IOException e) {
             visitor.damaged(path.toString(), Faults.reason(e));
+        }
+    }
+
+    /**
+     * Once for a spool. Its indexes may be on another partition, so the dot after the numbers of
+     * its messages identifies it.
+     */
+    private void reportFlagsOfCyrus(MailVisitor visitor) {
+        if (survey.items().stream()
+                .anyMatch(it -> it.kind() == FileKind.MH && it.path().endsWith("."))) {
+            visitor.skipped(
+                    "the flags of this Cyrus spool",
+                    "all messages are imported as read; to keep flags, import from the running"
+                            + " server instead, with --from imaps://HOST");
         }
     }
 

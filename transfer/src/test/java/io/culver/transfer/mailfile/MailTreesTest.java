@@ -3,6 +3,7 @@ package io.culver.transfer.mailfile;
 import static io.culver.transfer.mailfile.FileSet.mail;
 import static io.culver.transfer.mailfile.FileSet.mbox;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
@@ -39,6 +40,22 @@ class MailTreesTest {
         assertEquals(
                 "Thunderbird profile: 4 folders, 0.0 MiB",
                 MailSource.of(folder, Clock.systemUTC()).describe());
+    }
+
+    @Test
+    void reportsOnceThatTheFlagsOfACyrusSpoolAreNotImported() throws IOException {
+        Collected found =
+                read(
+                        new FileSet()
+                                .with("1.", mail("one"))
+                                .with("cyrus.index", new byte[128])
+                                .with("Sent/7.", mail("two"))
+                                .with("Sent/cyrus.index", new byte[128]));
+        assertEquals(List.of(": one", "Sent: two"), found.places());
+        assertEquals(List.of(), found.damaged);
+        assertLinesMatch(
+                List.of("the flags of this Cyrus spool: .* as read; .* --from imaps://HOST"),
+                found.skipped);
     }
 
     /** Skipped for root, who can read all files. */

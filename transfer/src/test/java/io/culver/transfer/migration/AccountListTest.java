@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,17 @@ class AccountListTest {
             })
     void refusesInvalidLines(String text) {
         assertThrows(InvalidInputException.class, () -> read(text));
+    }
+
+    /** The beginnings of an .xlsx and of an .xls. */
+    @ParameterizedTest
+    @ValueSource(strings = {"504b0304140006000800", "d0cf11e0a1b11ae10000"})
+    void refusesAWorkbookAsSuch(String octets) throws IOException {
+        Path file = Files.write(folder.resolve("users"), HexFormat.of().parseHex(octets));
+        assertEquals(
+                file + " is a workbook or an archive, not text: save the sheet as \"CSV UTF-8\"",
+                assertThrows(InvalidInputException.class, () -> AccountList.read(file))
+                        .getMessage());
     }
 
     @Test
