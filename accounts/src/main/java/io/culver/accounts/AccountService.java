@@ -33,6 +33,7 @@ import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
 import io.culver.accounts.session.RevokedLogins;
+import io.culver.accounts.session.SealedGrantKeys;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
@@ -99,7 +100,7 @@ public final class AccountService implements AutoCloseable {
                 new Passwords(
                         clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
         accounts = new Accounts(store, mail, passwords, clock, random);
-        grants = grants(node);
+        grants = grants(config.credentialKeys(), node);
         revoked = new RevokedLogins(grants, node.sessions());
         accounts.onAccessChange(revoked);
         var credentials = new CredentialRepository(store.credentials());
@@ -188,8 +189,9 @@ public final class AccountService implements AutoCloseable {
                 node.streams());
     }
 
-    private Grants grants(AccountEnvironment node) {
-        var signed = new Grants(store.grants(), node.clock(), node.random());
+    private Grants grants(SealingKeys keys, AccountEnvironment node) {
+        var records = new SealedGrantKeys(store.grants(), keys, accounts::requireUpgraded);
+        var signed = new Grants(records, node.clock(), node.random());
         every(
                 AccountLimits.FIRST_CLEANUP,
                 AccountLimits.CLEANUP_INTERVAL,

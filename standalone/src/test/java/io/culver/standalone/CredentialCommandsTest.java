@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.AccountStore;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
@@ -93,6 +94,20 @@ class CredentialCommandsTest {
                 "app-password",
                 "list",
                 "ada");
+    }
+
+    @Test
+    void theKeyForGrantsIsSealedButLoginsDoNotDependOnIt() throws IOException {
+        Path keys = Files.writeString(data.resolve("keys"), "A".repeat(43) + "=");
+        server.close();
+        server = Commands.serve(data, Map.of("culver.mailbox.credential-keys", keys.toString()));
+        assertTrue(logIn(Commands.PASSWORD).startsWith("OK "));
+        AccountStore store = server.operations().orElseThrow().get(AccountStore.class);
+        assertTrue(store.grants().keys().getFirst().privateKey().size() > 32);
+
+        server.close();
+        server = Commands.serve(data);
+        assertTrue(logIn(Commands.PASSWORD).startsWith("OK "));
     }
 
     @Test

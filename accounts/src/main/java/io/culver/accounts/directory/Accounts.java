@@ -92,6 +92,11 @@ public final class Accounts {
         requireUpgraded = guard;
     }
 
+    /** Fails as the {@linkplain #guardNewForms guard} does, while a node before 0.4 may run. */
+    public void requireUpgraded(String use) {
+        requireUpgraded.accept(use);
+    }
+
     private PasswordHash hash(Credential credential, Urgency urgency) {
         PasswordHash hash = passwords.hash(credential, urgency);
         if (HashSchemes.isNew(hash)) {

@@ -46,15 +46,19 @@ final class GrantKeys {
         this.random = random;
     }
 
-    /** A key as it is used. Bouncy Castle's Ed25519 is ten times as fast as Java's. */
+    /**
+     * A key as it is used. Bouncy Castle's Ed25519 is ten times as fast as Java's.
+     *
+     * @param privateKey empty if this node cannot open it; the pair then only verifies
+     */
     record Pair(
             UUID id,
             Instant created,
             Ed25519PublicKeyParameters publicKey,
-            Ed25519PrivateKeyParameters privateKey) {
+            Optional<Ed25519PrivateKeyParameters> privateKey) {
         byte[] sign(byte[] message) {
             var signer = new Ed25519Signer();
-            signer.init(true, privateKey);
+            signer.init(true, privateKey.orElseThrow());
             signer.update(message, 0, message.length);
             return signer.generateSignature();
         }
@@ -83,7 +87,7 @@ final class GrantKeys {
     private Optional<Pair> newest() {
         Instant oldest = clock.instant().minus(AGE);
         return known.values().stream()
-                .filter(it -> it.created().isAfter(oldest))
+                .filter(it -> it.privateKey().isPresent() && it.created().isAfter(oldest))
                 .max(Comparator.comparing(Pair::created));
     }
 
@@ -149,6 +153,8 @@ final class GrantKeys {
                 key.id(),
                 key.created(),
                 new Ed25519PublicKeyParameters(key.publicKey().toArray()),
-                new Ed25519PrivateKeyParameters(key.privateKey().toArray()));
+                Optional.of(key.privateKey())
+                        .filter(it -> it.size() == Ed25519PrivateKeyParameters.KEY_SIZE)
+                        .map(it -> new Ed25519PrivateKeyParameters(it.toArray())));
     }
 }

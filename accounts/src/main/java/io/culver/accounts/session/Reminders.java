@@ -42,13 +42,16 @@ public final class Reminders {
         }
     }
 
-    /** The HMAC in a reminder; empty if it is damaged, or its key is unknown. */
+    /**
+     * The HMAC in a reminder; empty if it is damaged, or its key is unknown or cannot be opened.
+     */
     public Optional<Octets> open(Octets reminder) {
         if (reminder.size() != UUID_OCTETS + WRAPPED_OCTETS) {
             return Optional.empty();
         }
         ByteBuffer parts = reminder.asReadOnlyBuffer();
         return keys.find(new UUID(parts.getLong(), parts.getLong()))
+                .filter(key -> key.privateKey().isPresent())
                 .flatMap(key -> unwrap(key, Octets.copyOf(parts)));
     }
 
@@ -63,7 +66,7 @@ public final class Reminders {
 
     private static Cipher cipher(int mode, GrantKeys.Pair key) throws GeneralSecurityException {
         Mac derivation = Mac.getInstance(DERIVATION);
-        derivation.init(new SecretKeySpec(key.privateKey().getEncoded(), DERIVATION));
+        derivation.init(new SecretKeySpec(key.privateKey().orElseThrow().getEncoded(), DERIVATION));
         Cipher cipher = Cipher.getInstance("AES/KW/NoPadding");
         cipher.init(mode, new SecretKeySpec(derivation.doFinal(PURPOSE), "AES"));
         return cipher;

@@ -1,18 +1,22 @@
 package io.culver.accounts.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.domain.Grant.Right;
+import io.culver.accounts.store.GrantKey;
 import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.login.Identity;
+import io.culver.storage.codec.SealingKeys;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +26,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.Consumer;
+import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A grant is renewed while the credential of the login is valid. */
 class GrantsTest {
@@ -105,6 +113,84 @@ class GrantsTest {
         assertEquals(Optional.of(credential), other.open(Octets.wrap(reminder.clone())));
         reminder[20]++;
         assertEquals(Optional.empty(), other.open(Octets.wrap(reminder)));
+    }
+
+    @Test
+    void nodesShareASealedKeyUntilItIsOld() {
+        Grants first = sealing(2, "A", _ -> {});
+        Grants second = sealing(3, "A", _ -> {});
+        assertEquals(USER, second.check(issue(first), FRONT_END).identity());
+        assertEquals(USER, first.check(issue(second), FRONT_END).identity());
+        assertEquals(List.of(true), areSealed());
+        GrantKey old = records.keys().getFirst();
+
+        clock.advance(Duration.ofDays(3));
+        assertEquals(USER, second.check(issue(first), FRONT_END).identity());
+        assertFalse(records.keys().contains(old));
+    }
+
+    @Test
+    void sealsNoKeyWhileAnEarlierNodeRuns() {
+        Grants waiting =
+                sealing(
+                        2,
+                        "A",
+                        use -> {
+                            throw new MailException(MailError.CANNOT, use + " must wait");
+                        });
+
+        assertEquals(USER, grants.check(issue(waiting), FRONT_END).identity());
+        assertEquals(List.of(false), areSealed());
+    }
+
+    @Test
+    void signsWithAPlainKeyThatBeginsAsSealedValuesDo() {
+        byte[] seed = new byte[32];
+        seed[0] = (byte) 0xE0;
+        byte[] publicKey = new Ed25519PrivateKeyParameters(seed).generatePublicKey().getEncoded();
+        records.addKey(
+                new GrantKey(
+                        new UUID(5, 6),
+                        clock.instant(),
+                        Octets.wrap(publicKey),
+                        Octets.wrap(seed)));
+
+        assertEquals(USER, grants.check(issue(sealing(2, "A", _ -> {})), FRONT_END).identity());
+        assertEquals(List.of(false), areSealed());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Q", ""})
+    void aKeyThatCannotBeOpenedStopsNoLogin(String otherKey) {
+        Grants first = sealing(2, "A", _ -> {});
+        Grants second = sealing(3, otherKey, _ -> {});
+
+        assertEquals(USER, second.check(issue(first), FRONT_END).identity());
+        assertEquals(
+                Optional.empty(),
+                second.reminders().open(first.reminders().seal(Octets.wrap(new byte[32]))));
+        assertEquals(USER, first.check(issue(second), FRONT_END).identity());
+    }
+
+    @Test
+    void aNodeThatKnowsNoSealedKeysReplacesThem() {
+        Grants upgraded = sealing(2, "A", _ -> {});
+        var _ = issue(upgraded);
+
+        assertEquals(USER, upgraded.check(issue(grants), FRONT_END).identity());
+        assertEquals(USER, grants.check(issue(upgraded), FRONT_END).identity());
+        assertEquals(List.of(false), areSealed());
+    }
+
+    /** A node whose operator's key repeats one digit of base64. */
+    private Grants sealing(long seed, String digit, Consumer<String> guard) {
+        var random = new Random(seed);
+        SealingKeys keys = SealingKeys.parse(List.of(digit.repeat(43)), random);
+        return new Grants(new SealedGrantKeys(records, keys, guard), clock, random);
+    }
+
+    private List<Boolean> areSealed() {
+        return records.keys().stream().map(it -> it.privateKey().size() > 32).toList();
     }
 
     @Test
