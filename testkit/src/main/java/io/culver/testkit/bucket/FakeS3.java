@@ -49,6 +49,7 @@ public final class FakeS3 implements S3Server {
     private volatile CountDownLatch resumed = new CountDownLatch(0);
     private final Map<String, String> settings = new ConcurrentHashMap<>();
     private volatile Predicate<String> isArchived = _ -> false;
+    private volatile boolean isBusy;
     private volatile String sessionToken = "";
 
     /** What can go wrong between client and server. */
@@ -107,6 +108,11 @@ public final class FakeS3 implements S3Server {
      */
     public void requireSessionToken(String token) {
         sessionToken = token;
+    }
+
+    /** Responds to each PUT with 429, or ends that. */
+    public void setBusy(boolean isBusy) {
+        this.isBusy = isBusy;
     }
 
     /** Adds a time to each request. */
@@ -169,6 +175,9 @@ public final class FakeS3 implements S3Server {
             case "LIST" -> describe(exchange);
             case "GET" -> get(exchange, name);
             case "PUT" -> {
+                if (isBusy) {
+                    throw new FakeObjects.Refusal(429, "TooManyRequests");
+                }
                 objects.put(name, Octets.wrap(body));
                 send(exchange, 200, new byte[0]);
             }
