@@ -29,6 +29,7 @@ import io.culver.accounts.login.ScramLogins;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
 import io.culver.accounts.session.RevokedLogins;
+import io.culver.accounts.session.SealedGrantKeys;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
@@ -98,7 +99,10 @@ public final class AccountService implements AutoCloseable {
                 new Passwords(
                         clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
         accounts = new Accounts(store, mail, passwords, clock, random);
-        grants = new Grants(store.grants(), clock, random);
+        var grantRecords =
+                new SealedGrantKeys(
+                        store.grants(), config.credentialKeys(), accounts::requireUpgraded);
+        grants = new Grants(grantRecords, clock, random);
         revoked = new RevokedLogins(grants, node.sessions());
         accounts.onAccessChange(revoked);
         var credentials = new CredentialRepository(store.credentials());

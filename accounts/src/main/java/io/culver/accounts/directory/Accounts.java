@@ -94,6 +94,11 @@ public final class Accounts {
         requireUpgraded = guard;
     }
 
+    /** Fails as the {@linkplain #guardNewForms guard} does, while a node before 0.4 may run. */
+    public void requireUpgraded(String use) {
+        requireUpgraded.accept(Release.V0_4, use);
+    }
+
     private PasswordHash hash(Credential credential, Urgency urgency) {
         PasswordHash hash = passwords.hash(credential, urgency);
         requireUpgraded.accept(HashSchemes.firstReadBy(hash), "A hash of this kind");
