@@ -4,7 +4,6 @@ import os
 import ssl
 import threading
 from dataclasses import replace
-from datetime import datetime, timedelta, timezone
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from urllib.parse import quote
 
@@ -143,7 +142,7 @@ def markup_of_a_user(_, you):
     stays_text(you, SHOWN)
     you.press('"')
     stays_text(you, f"Arrived in {SHOWN}")
-    you.open("/past?at=" + (datetime.now(timezone.utc) - timedelta(minutes=15)).strftime("%Y-%m-%dT%H:%M:%SZ"))
+    you.open("/past?at=" + os.environ["CONSOLE_MARKUP_TIME"])
     stays_text(you, SHOWN)
     you.press('Restore …: "')
     stays_text(you, "1 message will come back", SHOWN)

@@ -176,7 +176,7 @@ class FollowEventsTest {
                             .existed());
             assertEquals(MailError.CANNOT, removed.end());
 
-            node.service.leave();
+            node.topic.leave();
             assertEquals(MailError.UNAVAILABLE, left.end());
         }
     }

@@ -1,6 +1,5 @@
 package io.culver.node.task;
 
-import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -244,8 +243,8 @@ class TasksTest extends TaskFixture {
         assertEquals(List.of(1L), listed(node, OPERATOR, 10));
 
         clock.advance(Duration.ofSeconds(1));
-        node.round();
-        eventually(() -> rows.queue().sections().isEmpty());
+        TaskSweep.runIfDue(rows, clock.instant());
+        assertTrue(rows.queue().sections().isEmpty());
         assertEquals(Optional.empty(), rows.find(1));
     }
 

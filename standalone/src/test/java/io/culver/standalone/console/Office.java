@@ -26,6 +26,7 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -193,6 +194,9 @@ final class Office {
             run(client, "ENABLE UTF8=ACCEPT", "CREATE " + folder);
             client.append(folder, message).orThrow();
             client.append(folder, message).orThrow();
+            secrets.put(
+                    "CONSOLE_MARKUP_TIME",
+                    clock.instant().plusSeconds(60).truncatedTo(ChronoUnit.SECONDS).toString());
             clock.lag(Duration.ofMinutes(10));
             empty(client, folder);
         }
