@@ -1,7 +1,7 @@
 /**
- * What operators can do: a record for each operation, with its arguments, right, work and result.
- * {@code Operations} lists them. They know neither the command line nor gRPC, which are made from
- * that list.
+ * The mailbox node. {@link io.culver.node.MailboxNode} builds the core and lists the topics; each
+ * topic is a package below this one. {@link io.culver.node.Operations} lists the operations of all
+ * topics, from which the command line and HTTP are made.
  */
 @NullMarked
 package io.culver.node;

@@ -1,5 +1,5 @@
 /**
- * The mailbox service as a whole: its configuration, and {@link io.culver.mailbox.MailboxService},
+ * The core of a mailbox node: its configuration, and {@link io.culver.mailbox.MailboxService},
  * which creates all objects between the store's ports and the gRPC services.
  *
  * <p>The application opens a store, creates the service, and adds its gRPC services to a server. To

@@ -164,7 +164,7 @@ class ManifestsTest {
                             / (1 << 30);
         }
         assertEquals(Set.of("mailbox", "frontend-imap"), strict);
-        String sum = "request " + cores + " cores and " + gibibytes + " GiB";
+        String sum = "requests " + cores + " cores and " + gibibytes + " GiB";
         assertTrue(Files.readString(MANIFESTS.resolve("README.md")).contains(sum), sum);
     }
 

@@ -1,6 +1,6 @@
 /**
- * What an operation consists of, and its form in JSON. Front ends, such as the command line, read
- * an operation through {@code OperationType}, and know none by name.
+ * What topics and operations consist of, and the form of operations in JSON. Front ends, such as
+ * the command line, read an operation through {@code OperationType}, and know none by name.
  */
 @NullMarked
 package io.culver.node.api;

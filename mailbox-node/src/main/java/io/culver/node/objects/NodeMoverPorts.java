@@ -38,7 +38,7 @@ public record NodeMoverPorts(
             new SearchCriteria.Header("Message-ID", "<moving@culver.invalid>");
 
     @Override
-    public ContentAges survey(AccountId account) {
+    public ContentAges contentAges(AccountId account) {
         try {
             return ContentAges.of(owners.peek(account));
         } catch (MailException failure) {

@@ -39,19 +39,19 @@ public final class ObjectCommands {
     private static final int CHECKS = 3;
 
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final Mover mover;
     private final Returner returner;
     private final AccountDirectory directory;
 
     ObjectCommands(
             ObjectEnvironment environment,
-            MoverPorts neighbours,
+            MoverPorts ports,
             Mover mover,
             Returner returner,
             AccountDirectory directory) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         this.mover = mover;
         this.returner = returner;
         this.directory = directory;
@@ -194,7 +194,7 @@ public final class ObjectCommands {
      *
      * @param trouble why moving is paused
      * @param keepsRows why rows are not deleted
-     * @param accounts all that were asked for; the census may have fewer
+     * @param accounts all that were asked for; the counts may be of fewer
      */
     public record State(
             List<String> buckets,
@@ -202,7 +202,7 @@ public final class ObjectCommands {
             Direction direction,
             Optional<String> keepsRows,
             long accounts,
-            LocationCounts census,
+            LocationCounts locationCounts,
             List<String> warnings) {}
 
     /**
@@ -217,12 +217,12 @@ public final class ObjectCommands {
         } catch (BucketException _) {
             // It is reported below.
         }
-        var census = new LocationCounts(environment.records());
+        var locationCounts = new LocationCounts(environment.records());
         var all = new AtomicLong();
         each(accounts)
                 .accept(account -> {
                     if (all.incrementAndGet() <= ObjectLimits.STATUS_ACCOUNTS) {
-                        count(account, census);
+                        count(account, locationCounts);
                     }
                 });
         return new State(
@@ -235,7 +235,7 @@ public final class ObjectCommands {
                         .orElse(Direction.TO_BUCKETS),
                 keepsRows(),
                 all.get(),
-                census,
+                locationCounts,
                 environment.watch().warnings());
     }
 
@@ -254,9 +254,9 @@ public final class ObjectCommands {
         return environment.config().keepsRows();
     }
 
-    private void count(AccountId account, LocationCounts census) {
+    private void count(AccountId account, LocationCounts locationCounts) {
         try {
-            census.add(account, neighbours.survey(account));
+            locationCounts.add(account, ports.contentAges(account));
         } catch (MailException e) {
             if (e.error() != MailError.NO_SUCH_ACCOUNT) {
                 throw new MailException(

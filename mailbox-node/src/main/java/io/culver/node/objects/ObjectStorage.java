@@ -85,11 +85,9 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
      * and belongs to another installation. Any other fault only pauses moving: new mail needs no
      * bucket.
      */
-    public ObjectCommands start(MoverPorts neighbours, AccountDirectory directory, Rounds rounds) {
-        var mover = new Mover(environment, neighbours, readers.blobs());
-        var work =
-                new MoveRounds(
-                        environment, mover, new Collector(environment, neighbours), directory);
+    public ObjectCommands start(MoverPorts ports, AccountDirectory directory, Rounds rounds) {
+        var mover = new Mover(environment, ports, readers.blobs());
+        var work = new MoveRounds(environment, mover, new Collector(environment, ports), directory);
         var checked = new CountDownLatch(1);
         background.add(
                 rounds.start(
@@ -110,9 +108,9 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
         background.add(rounds.start(work.moving()));
         return new ObjectCommands(
                 environment,
-                neighbours,
+                ports,
                 mover,
-                new Returner(environment, neighbours, readers.blobs()),
+                new Returner(environment, ports, readers.blobs()),
                 directory);
     }
 

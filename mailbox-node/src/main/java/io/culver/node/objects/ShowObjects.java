@@ -68,29 +68,30 @@ public record ShowObjects(
     public Shown run(Call<ObjectsTopic> on) {
         ObjectCommands.State state =
                 on.topic().commands().status(accounts.stream().map(on.accounts()::find).toList());
-        LocationCounts census = state.census();
+        LocationCounts locationCounts = state.locationCounts();
         boolean isSample = state.accounts() > ObjectLimits.STATUS_ACCOUNTS;
-        double scale = isSample ? (double) state.accounts() / Math.max(1, census.accounts()) : 1;
+        double scale =
+                isSample ? (double) state.accounts() / Math.max(1, locationCounts.accounts()) : 1;
         LongUnaryOperator all = it -> Math.round((double) it * scale);
         List<Mail> mail =
                 Stream.of(LocationCounts.Place.values())
                         .map(it ->
                                 new Mail(
                                         it,
-                                        all.applyAsLong(census.in(it).messages()),
-                                        all.applyAsLong(census.in(it).octets())))
+                                        all.applyAsLong(locationCounts.in(it).messages()),
+                                        all.applyAsLong(locationCounts.in(it).octets())))
                         .toList();
         return new Shown(
                 state.buckets(),
                 state.trouble(),
                 state.direction(),
                 state.keepsRows(),
-                isSample ? state.accounts() : census.accounts(),
-                census.accounts(),
+                isSample ? state.accounts() : locationCounts.accounts(),
+                locationCounts.accounts(),
                 mail,
-                all.applyAsLong(census.objects()),
-                all.applyAsLong(census.octets()),
-                census.doubted(),
+                all.applyAsLong(locationCounts.objects()),
+                all.applyAsLong(locationCounts.octets()),
+                locationCounts.doubted(),
                 state.warnings());
     }
 

@@ -64,7 +64,10 @@ final class Follower implements AutoCloseable {
     MailError end() {
         return ((MailException)
                         Objects.requireNonNull(
-                                assertThrows(ExecutionException.class, stream::get).getCause()))
+                                assertThrows(
+                                                ExecutionException.class,
+                                                () -> stream.get(1, TimeUnit.MINUTES))
+                                        .getCause()))
                 .error();
     }
 

@@ -97,10 +97,10 @@ final class ModelMail implements MoverPorts {
     }
 
     @Override
-    public ContentAges survey(AccountId account) {
-        var survey = new ContentAges(new EmailId(nextEmail), Lives.FIRST);
-        living.forEach((email, it) -> survey.add(email, it.blob.size(), it.saved, it.saved));
-        return survey;
+    public ContentAges contentAges(AccountId account) {
+        var contentAges = new ContentAges(new EmailId(nextEmail), Lives.FIRST);
+        living.forEach((email, it) -> contentAges.add(email, it.blob.size(), it.saved, it.saved));
+        return contentAges;
     }
 
     @Override

@@ -94,7 +94,7 @@ class MoverTest extends MovingNode {
         pass(30);
         assertEquals(5, moved());
         assertEquals(6, parcels(first).size());
-        assertEquals(6, census().objects());
+        assertEquals(6, locationCounts().objects());
         first.contents()
                 .values()
                 .forEach(it -> assertTrue(it.size() < ObjectLimits.PARCEL_OCTETS + 10_000));

@@ -96,14 +96,14 @@ abstract class MovingNode {
         return tally.count(Tally.Kind.SKIPPED);
     }
 
-    LocationCounts census() {
-        var census = new LocationCounts(node.records());
-        census.add(ACCOUNT, mail.survey(ACCOUNT));
-        return census;
+    LocationCounts locationCounts() {
+        var locationCounts = new LocationCounts(node.records());
+        locationCounts.add(ACCOUNT, mail.contentAges(ACCOUNT));
+        return locationCounts;
     }
 
     long moved() {
-        return census().in(LocationCounts.Place.BUCKET).messages();
+        return locationCounts().in(LocationCounts.Place.BUCKET).messages();
     }
 
     static List<String> parcels(FakeObjects bucket) {

@@ -57,13 +57,13 @@ class ParcelUpkeepTest extends MovingNode {
         Map<String, Octets> lost = first.lose(it -> it.contains("/"));
         assertEquals(MailError.CORRUPTION, refusal(email, blob(email)));
         pass(22);
-        assertEquals(1, census().doubted());
+        assertEquals(1, locationCounts().doubted());
         Map<String, Octets> marks = first.lose(_ -> true);
         assertEquals(MailError.UNAVAILABLE, refusal(email, blob(email)));
         first.place(marks);
         first.place(lost);
         pass(9);
-        assertEquals(0, census().doubted());
+        assertEquals(0, locationCounts().doubted());
         assertReadable();
     }
 
@@ -78,7 +78,7 @@ class ParcelUpkeepTest extends MovingNode {
         octets[octets.length - 1000] ^= 1;
         first.place(Map.of(parcel, Octets.wrap(octets)));
         assertReadable();
-        assertEquals(1, census().doubted());
+        assertEquals(1, locationCounts().doubted());
         pass(9);
         node = node(SealingKeys.none(), first);
         assertReadable();

@@ -49,7 +49,7 @@ public final class WorkInterceptor implements ServerInterceptor {
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         String method = call.getMethodDescriptor().getFullMethodName().substring(PACKAGE.length());
         if (LOGINS.contains(method)) {
-            workload.requireRoom(); // logins take no place: hashing has a queue of its own
+            workload.requireRoom(); // logins take no slot: hashing has a queue of its own
         }
         Optional<Job.Kind> kind = kind(method);
         ServerCall.Listener<Q> handler = next.startCall(call, headers);
@@ -111,7 +111,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                         : Math.min(most, deadline.timeRemaining(TimeUnit.NANOSECONDS)));
     }
 
-    /** Each event of a call is a step, so an upload holds no place between its pieces. */
+    /** Each event of a call is a step, so an upload holds no slot between its pieces. */
     private final class Steps<Q> extends SimpleForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private final Job.Kind kind;
@@ -159,7 +159,7 @@ public final class WorkInterceptor implements ServerInterceptor {
         private void step(Runnable work) {
             Job accepted = job;
             if (accepted != null && !isOver) {
-                isOver = true; // unless it gets a place
+                isOver = true; // unless it gets a slot
                 accepted.run(() -> {
                     isOver = call.isCancelled();
                     if (!isOver) {

@@ -5,15 +5,15 @@ import java.time.Duration;
 /** How much work a node accepts, and how much of it one account gets. */
 public final class WorkLimits {
     /** Calls at work for each core: most of them wait for the store. */
-    public static final int PLACES_PER_CORE = 32;
+    public static final int SLOTS_PER_CORE = 32;
 
     /** Places of the smallest node. One account may have half, which fill a commit. */
-    public static final int LEAST_PLACES = 2 * MailboxLimits.COMMIT_ENTRIES;
+    public static final int LEAST_SLOTS = 2 * MailboxLimits.COMMIT_ENTRIES;
 
-    /** Calls that may wait for each place, or for each place of an account's share. */
-    public static final int WAITING_PER_PLACE = 16;
+    /** Calls that may wait for each slot, or for each slot of an account's share. */
+    public static final int WAITING_PER_SLOT = 16;
 
-    /** New commands are refused if they would wait longer than this for a place. */
+    /** New commands are refused if they would wait longer than this for a slot. */
     public static final Duration QUEUE = Duration.ofSeconds(2);
 
     /** An accepted call is refused after this wait, well before its caller's deadline. */

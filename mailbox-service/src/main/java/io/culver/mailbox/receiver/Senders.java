@@ -53,9 +53,9 @@ public final class Senders {
      * @param pause throws {@link CancellationException} when sending ends
      */
     public void start(
-            AccountSender turns, StoreCopy copy, Executor threads, Rounds rounds, Pause pause) {
+            AccountSender sender, StoreCopy copy, Executor threads, Rounds rounds, Pause pause) {
         for (int i = 0; i < count; i++) {
-            threads.execute(() -> send(turns, copy, pause));
+            threads.execute(() -> send(sender, copy, pause));
         }
         rounds.start(listing.round().waitingBy(pause));
     }
@@ -86,11 +86,11 @@ public final class Senders {
         return waiting.size();
     }
 
-    private void send(AccountSender turns, StoreCopy copy, Pause pause) {
+    private void send(AccountSender sender, StoreCopy copy, Pause pause) {
         try {
             copy.awaitOriginal(pause::forAbout);
             for (var next = waiting.take(); next.isPresent(); next = waiting.take()) {
-                waiting.release(next.get(), serve(next.get(), turns, pause));
+                waiting.release(next.get(), serve(next.get(), sender, pause));
             }
         } catch (CancellationException _) {
             // The node is stopping. The positions show its successor where to resume.
@@ -100,7 +100,7 @@ public final class Senders {
     }
 
     /** Returns whether the account needs another turn. */
-    private boolean serve(WaitingAccount account, AccountSender turns, Pause pause) {
+    private boolean serve(WaitingAccount account, AccountSender sender, Pause pause) {
         try {
             if (!account.takeRequest() && peers.belongsElsewhere(account.account())) {
                 listing.pass(account.account());
@@ -109,11 +109,11 @@ public final class Senders {
             AccountSender.Result result =
                     positions
                             .find(account.account())
-                            .map(row -> take(account, row, turns))
+                            .map(row -> take(account, row, sender))
                             .orElse(AccountSender.Result.DONE);
             account.storeWorked();
             if (result == AccountSender.Result.RECEIVER_FAILED) {
-                turns.awaitRetry(pause);
+                sender.awaitRetry(pause);
             }
             return result != AccountSender.Result.DONE;
         } catch (CancellationException end) {
@@ -132,9 +132,9 @@ public final class Senders {
         }
     }
 
-    private AccountSender.Result take(WaitingAccount account, Stored row, AccountSender turns) {
+    private AccountSender.Result take(WaitingAccount account, Stored row, AccountSender sender) {
         try {
-            return turns.take(account, row);
+            return sender.take(account, row);
         } catch (MailException failure) {
             if (failure.error() != MailError.NO_SUCH_ACCOUNT) {
                 throw failure;

@@ -43,7 +43,7 @@ public final class Job {
     }
 
     /**
-     * Waits for a place and runs a step. Fails with {@code UNAVAILABLE} and a time to wait if the
+     * Waits for a slot and runs a step. Fails with {@code UNAVAILABLE} and a time to wait if the
      * first step gets none in time.
      */
     public void run(Runnable work) {
@@ -54,8 +54,8 @@ public final class Job {
         return kind == Kind.BACKGROUND;
     }
 
-    WorkSlots places() {
-        return node.places();
+    WorkSlots slots() {
+        return node.slots();
     }
 
     private boolean reads() {
@@ -65,7 +65,7 @@ public final class Job {
     /** Takes all that a step needs, or nothing. */
     void enter() {
         int step = steps.getAndIncrement();
-        boolean hasPlace = false;
+        boolean hasSlot = false;
         try {
             if (reads()) {
                 boolean waits = step == 0 || kind == Kind.DOWNLOAD;
@@ -73,34 +73,34 @@ public final class Job {
                 node.countDelay(
                         share.beginReading(patience, () -> waits && node.hasOthersThan(share)));
             }
-            takePlace(step);
-            hasPlace = true;
+            takeSlot(step);
+            hasSlot = true;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw new MailException(MailError.UNAVAILABLE, "Interrupted");
         } finally {
-            if (!hasPlace) {
+            if (!hasSlot) {
                 endReading(0);
             }
         }
     }
 
-    private void takePlace(int step) throws InterruptedException {
+    private void takeSlot(int step) throws InterruptedException {
         long since = System.nanoTime();
         long patience = step == 0 && !isBackground() ? WorkLimits.PATIENCE.toNanos() : FOR_EVER;
         if (!share.take(patience)) {
             throw MailboxLimit.ACCOUNT_CALLS.refusal(WorkLimits.QUEUE);
         }
-        boolean hasPlace = false;
+        boolean hasSlot = false;
         try {
             long now = System.nanoTime();
-            hasPlace = places().take(position(step, now), patience - (now - since));
+            hasSlot = slots().take(position(step, now), patience - (now - since));
         } finally {
-            if (!hasPlace) {
+            if (!hasSlot) {
                 share.release();
             }
         }
-        if (!hasPlace) {
+        if (!hasSlot) {
             throw MailboxLimit.OVERLOAD.refusal(WorkLimits.QUEUE);
         }
     }
@@ -114,7 +114,7 @@ public final class Job {
 
     /** Returns what {@link #enter} took. */
     void leave(long heldNanos, long octets) {
-        places().release(heldNanos);
+        slots().release(heldNanos);
         share.release();
         endReading(octets);
     }

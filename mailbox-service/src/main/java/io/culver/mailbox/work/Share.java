@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 /** What one account, or all background work, may take of a node. Thread-safe. */
 final class Share {
     private final int count;
-    private final Semaphore places;
+    private final Semaphore slots;
     private final ReadingBudget reading;
 
     /** Held by the step that begins to read next. */
@@ -18,22 +18,22 @@ final class Share {
 
     Share(int count, double readingRate) {
         this.count = count;
-        this.places = new Semaphore(count, true);
+        this.slots = new Semaphore(count, true);
         this.reading = new ReadingBudget(readingRate, System.nanoTime());
     }
 
     /** Whether so many calls wait that no further one may. */
     boolean isFull() {
-        return places.getQueueLength() + next.getQueueLength()
-                >= count * WorkLimits.WAITING_PER_PLACE;
+        return slots.getQueueLength() + next.getQueueLength()
+                >= count * WorkLimits.WAITING_PER_SLOT;
     }
 
     boolean take(long patience) throws InterruptedException {
-        return places.tryAcquire(patience, TimeUnit.NANOSECONDS);
+        return slots.tryAcquire(patience, TimeUnit.NANOSECONDS);
     }
 
     void release() {
-        places.release();
+        slots.release();
     }
 
     ReadingBudget reading() {

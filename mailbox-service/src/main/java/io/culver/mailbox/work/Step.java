@@ -10,7 +10,7 @@ public final class Step {
     private static final ScopedValue<Step> CURRENT = ScopedValue.newInstance();
 
     private final Job job;
-    private boolean hasPlace;
+    private boolean hasSlot;
     private long since;
     private long counted;
 
@@ -29,20 +29,20 @@ public final class Step {
 
     private void enter() {
         job.enter();
-        hasPlace = true;
+        hasSlot = true;
         since = System.nanoTime();
     }
 
     private void leave(long octets) {
-        if (hasPlace) {
-            hasPlace = false;
+        if (hasSlot) {
+            hasSlot = false;
             job.leave(System.nanoTime() - since, counted + octets);
             counted = 0;
         }
     }
 
     private static boolean isRunning() {
-        return CURRENT.isBound() && CURRENT.get().hasPlace;
+        return CURRENT.isBound() && CURRENT.get().hasSlot;
     }
 
     /** Whether this thread does background work. */
@@ -60,7 +60,7 @@ public final class Step {
     }
 
     /**
-     * Ends the step, waits without a place, and begins the next step in its turn.
+     * Ends the step, waits without a slot, and begins the next step in its turn.
      *
      * @param octets that the step has produced
      */
@@ -88,19 +88,19 @@ public final class Step {
     }
 
     /**
-     * Waits for work elsewhere, which may itself need a place. The time counts for the account's
-     * budget. The step then continues at once, as it may hold what others with places wait for.
+     * Waits for work elsewhere, which may itself need a slot. The time counts for the account's
+     * budget. The step then continues at once, as it may hold what others with slots wait for.
      */
     public static <T> T elsewhere(Supplier<T> wait) {
         if (!isRunning()) {
             return wait.get();
         }
         Step step = CURRENT.get();
-        step.job.places().release(System.nanoTime() - step.since);
+        step.job.slots().release(System.nanoTime() - step.since);
         try {
             return wait.get();
         } finally {
-            step.job.places().takeAtOnce();
+            step.job.slots().takeAtOnce();
             step.since = System.nanoTime();
         }
     }

@@ -8,8 +8,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The places for work at a node, and the queue for them. Times are those of {@link
- * System#nanoTime}. Thread-safe.
+ * The slots for work at a node, and the queue for them. Times are those of {@link System#nanoTime}.
+ * Thread-safe.
  */
 final class WorkSlots {
     private static final Comparator<Waiter> ORDER =
@@ -20,7 +20,7 @@ final class WorkSlots {
     private final NavigableSet<Waiter> queue = new TreeSet<>(ORDER);
     private long arrivals;
 
-    /** The moving average of the time for which a place is held. */
+    /** The moving average of the time for which a slot is held. */
     private long usualNanos;
 
     /** Written under the lock only. */
@@ -44,7 +44,7 @@ final class WorkSlots {
 
     /** Whether so many wait that no further call may. */
     boolean isFull() {
-        return waiting >= count * WorkLimits.WAITING_PER_PLACE;
+        return waiting >= count * WorkLimits.WAITING_PER_SLOT;
     }
 
     /** Whether a command that arrives now would wait too long. */
@@ -67,7 +67,7 @@ final class WorkSlots {
     }
 
     /**
-     * Waits for a place, and returns whether it was taken.
+     * Waits for a slot, and returns whether it was taken.
      *
      * @param position a time; the earliest goes first
      */
@@ -104,7 +104,7 @@ final class WorkSlots {
         }
     }
 
-    /** Takes a place even if none is free. */
+    /** Takes a slot even if none is free. */
     void takeAtOnce() {
         lock.lock();
         try {
@@ -126,9 +126,9 @@ final class WorkSlots {
         }
     }
 
-    private void change(int places) {
+    private void change(int slots) {
         int before = taken;
-        taken = before + places;
+        taken = before + slots;
     }
 
     private void wakeFirst() {

@@ -20,7 +20,7 @@ public final class Workload {
 
     private final int count;
     private final double readingRate;
-    private final WorkSlots places;
+    private final WorkSlots slots;
     private final Share background;
     private final Share anonymous;
     private final Counter delayed;
@@ -36,14 +36,14 @@ public final class Workload {
     private long otherAt = latestAt;
 
     public Workload(int cores, MeterRegistry meters) {
-        count = Math.max(WorkLimits.LEAST_PLACES, cores * WorkLimits.PLACES_PER_CORE);
+        count = Math.max(WorkLimits.LEAST_SLOTS, cores * WorkLimits.SLOTS_PER_CORE);
         readingRate = (double) cores / WorkLimits.CORES_PER_READER;
-        places = new WorkSlots(count);
+        slots = new WorkSlots(count);
         background = new Share(count / 4, readingRate);
         anonymous = newShare();
         delayed = meters.counter("culver_work_delay_seconds_total");
-        Gauge.builder("culver_work_running", places, WorkSlots::taken).register(meters);
-        Gauge.builder("culver_work_waiting", places, WorkSlots::waiting).register(meters);
+        Gauge.builder("culver_work_running", slots, WorkSlots::taken).register(meters);
+        Gauge.builder("culver_work_waiting", slots, WorkSlots::waiting).register(meters);
     }
 
     private Share newShare() {
@@ -52,7 +52,7 @@ public final class Workload {
 
     /** Fails with {@code UNAVAILABLE} and a time to wait if the node accepts no new commands. */
     public void requireRoom() {
-        if (places.isFull() || places.isOverloaded(System.nanoTime())) {
+        if (slots.isFull() || slots.isOverloaded(System.nanoTime())) {
             throw MailboxLimit.OVERLOAD.refusal(WorkLimits.QUEUE);
         }
     }
@@ -71,7 +71,7 @@ public final class Workload {
         if (share.isFull()) {
             throw MailboxLimit.ACCOUNT_CALLS.refusal(WorkLimits.QUEUE);
         }
-        if (kind != Job.Kind.SEQUEL || places.isFull()) {
+        if (kind != Job.Kind.SEQUEL || slots.isFull()) {
             requireRoom();
         }
         long now = System.nanoTime();
@@ -102,8 +102,8 @@ public final class Workload {
         return System.nanoTime() - at < WorkLimits.OTHERS_ACTIVE.toNanos();
     }
 
-    WorkSlots places() {
-        return places;
+    WorkSlots slots() {
+        return slots;
     }
 
     void countDelay(long nanos) {

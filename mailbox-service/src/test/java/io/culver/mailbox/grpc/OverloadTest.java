@@ -72,7 +72,7 @@ class OverloadTest {
 
     @AfterEach
     void end() {
-        gate.release(10 * WorkLimits.LEAST_PLACES);
+        gate.release(10 * WorkLimits.LEAST_SLOTS);
         channel.shutdownNow();
         server.shutdownNow();
     }
@@ -99,12 +99,12 @@ class OverloadTest {
 
     @Test
     void refusesWithATimeToWaitAndServesAgainAfterwards() {
-        for (int i = 0; i < WorkLimits.LEAST_PLACES; i++) {
+        for (int i = 0; i < WorkLimits.LEAST_SLOTS; i++) {
             var user = Optional.of(new AccountId(UUID.randomUUID()));
             Job job = workload.accept(Job.Kind.COMMAND, user, Duration.ofHours(1));
             threads.execute(() -> job.run(gate::acquireUninterruptibly));
         }
-        while (gate.getQueueLength() < WorkLimits.LEAST_PLACES) {
+        while (gate.getQueueLength() < WorkLimits.LEAST_SLOTS) {
             assertFalse(Thread.interrupted());
             LockSupport.parkNanos(1_000_000);
         }
@@ -119,7 +119,7 @@ class OverloadTest {
         assertEquals(Status.Code.RESOURCE_EXHAUSTED, failure.getStatus().getCode());
         assertEquals(0, deletions.get());
 
-        gate.release(WorkLimits.LEAST_PLACES);
+        gate.release(WorkLimits.LEAST_SLOTS);
         awaitOverload(false);
         delete();
         assertEquals(1, deletions.get());

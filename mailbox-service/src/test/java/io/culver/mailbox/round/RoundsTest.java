@@ -132,13 +132,13 @@ class RoundsTest {
     @Test
     void onlyUrgentRoundsRunWhileCommandsHaveAllSlots() throws InterruptedException {
         var ended = new Semaphore(0);
-        for (int i = 0; i < WorkLimits.LEAST_PLACES; i++) {
+        for (int i = 0; i < WorkLimits.LEAST_SLOTS; i++) {
             Job command =
                     workload.accept(
                             Job.Kind.COMMAND, Optional.of(new AccountId(new UUID(0, i))), PERIOD);
             Thread.startVirtualThread(() -> command.run(ended::acquireUninterruptibly));
         }
-        eventually(() -> gauge("culver_work_running") == WorkLimits.LEAST_PLACES);
+        eventually(() -> gauge("culver_work_running") == WorkLimits.LEAST_SLOTS);
         var hasRun = new AtomicBoolean();
         Round round = Round.every(PERIOD, "test", _ -> hasRun.set(true));
 
@@ -148,7 +148,7 @@ class RoundsTest {
         Thread ordinary = stoppingAtPause(2).start(round);
         eventually(() -> gauge("culver_work_waiting") == 1);
         assertFalse(hasRun.get());
-        ended.release(WorkLimits.LEAST_PLACES);
+        ended.release(WorkLimits.LEAST_SLOTS);
         ordinary.join();
         assertTrue(hasRun.get());
     }

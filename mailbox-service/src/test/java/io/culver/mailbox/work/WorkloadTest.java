@@ -21,10 +21,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Who gets the places of a node, and who waits for their budget. */
+/** Who gets the slots of a node, and who waits for their budget. */
 @Timeout(120)
 class WorkloadTest {
-    private static final int PLACES = WorkLimits.LEAST_PLACES;
+    private static final int PLACES = WorkLimits.LEAST_SLOTS;
     private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -63,12 +63,12 @@ class WorkloadTest {
         for (int i = 0; i < PLACES; i++) {
             start(job(Job.Kind.COMMAND, anybody()), gate::acquireUninterruptibly);
         }
-        await(() -> node.places().taken() == PLACES);
+        await(() -> node.slots().taken() == PLACES);
         List<String> order = new CopyOnWriteArrayList<>();
         node.inBackground(threads).execute(() -> order.add("background"));
-        await(() -> node.places().waiting() == 1);
+        await(() -> node.slots().waiting() == 1);
         start(command, () -> order.add("command"));
-        await(() -> node.places().waiting() == 2);
+        await(() -> node.slots().waiting() == 2);
 
         gate.release();
 
@@ -85,7 +85,7 @@ class WorkloadTest {
         await(() -> gate.getQueueLength() >= PLACES / 2);
 
         job(Job.Kind.COMMAND, anybody())
-                .run(() -> assertEquals(PLACES / 2 + 1, node.places().taken()));
+                .run(() -> assertEquals(PLACES / 2 + 1, node.slots().taken()));
     }
 
     @Test
@@ -104,7 +104,7 @@ class WorkloadTest {
         }
         await(() -> gate.getQueueLength() == 2 * PLACES);
 
-        assertEquals(0, node.places().taken());
+        assertEquals(0, node.slots().taken());
     }
 
     @Test

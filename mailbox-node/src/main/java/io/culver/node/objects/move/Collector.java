@@ -30,12 +30,12 @@ import java.util.function.BooleanSupplier;
  */
 public final class Collector {
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final Counter deleted;
 
-    public Collector(ObjectEnvironment environment, MoverPorts neighbours) {
+    public Collector(ObjectEnvironment environment, MoverPorts ports) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         deleted = environment.meters().counter("culver_objects_collected_total");
     }
 
@@ -133,7 +133,7 @@ public final class Collector {
             if (isRemoved.getAsBoolean()) { // by a node without a bucket, or while it was moved
                 environment.records().forget(account, isRemoved);
             }
-            Set<UUID> named = new HashSet<>(neighbours.indexFiles(account));
+            Set<UUID> named = new HashSet<>(ports.indexFiles(account));
             environment
                     .records()
                     .forEachLabel(

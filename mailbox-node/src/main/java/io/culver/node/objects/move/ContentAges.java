@@ -32,23 +32,24 @@ public final class ContentAges {
         private final int[] octets = new int[Label.EMAILS];
     }
 
-    /** A survey without contents. */
+    /** Without any content yet. */
     public ContentAges(EmailId nextEmail, Lives lives) {
         this.lives = lives;
         this.nextEmail = nextEmail.value();
     }
 
     public static ContentAges of(AccountState state) {
-        var survey = new ContentAges(state.nextEmail(), state.lives());
+        var contentAges = new ContentAges(state.nextEmail(), state.lives());
         for (MailboxState mailbox : state.mailboxes()) {
             for (Segment segment : mailbox.messages().segments()) {
                 for (int i = 0; i < segment.count(); i++) {
                     MessageRow row = segment.row(i);
-                    survey.add(row.email(), row.size(), row.internalDate().instant(), row.saved());
+                    contentAges.add(
+                            row.email(), row.size(), row.internalDate().instant(), row.saved());
                 }
             }
         }
-        return survey;
+        return contentAges;
     }
 
     /**

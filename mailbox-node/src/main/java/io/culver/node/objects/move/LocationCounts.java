@@ -38,20 +38,20 @@ public final class LocationCounts {
         this.records = records;
     }
 
-    public void add(AccountId account, ContentAges survey) {
-        NavigableSet<Long> unlabelled = new TreeSet<>(survey.partitions());
+    public void add(AccountId account, ContentAges contentAges) {
+        NavigableSet<Long> unlabelled = new TreeSet<>(contentAges.partitions());
         records.forEachLabel(
                 account,
                 0,
                 (partition, label) -> {
                     unlabelled.remove(partition);
-                    add(account, survey, partition, label.get());
+                    add(account, contentAges, partition, label.get());
                 });
-        unlabelled.forEach(it -> add(account, survey, it, Label.EMPTY));
+        unlabelled.forEach(it -> add(account, contentAges, it, Label.EMPTY));
         accounts++;
     }
 
-    private void add(AccountId account, ContentAges survey, long partition, Label label) {
+    private void add(AccountId account, ContentAges contentAges, long partition, Label label) {
         Map<EmailId, Place> named = new HashMap<>();
         for (Parcel parcel : label.parcels()) {
             Place place =
@@ -72,13 +72,14 @@ public final class LocationCounts {
             doubted += parcel.stage().isInstalled() && parcel.copies() == 0 ? 1 : 0;
         }
         ContentAges.ids(partition)
-                .filter(survey::contains)
+                .filter(contentAges::contains)
                 .forEach(it -> {
                     Place place = named.getOrDefault(it, Place.STORE);
                     places.put(
                             place,
                             new Amount(
-                                    in(place).messages + 1, in(place).octets + survey.octets(it)));
+                                    in(place).messages + 1,
+                                    in(place).octets + contentAges.octets(it)));
                 });
     }
 

@@ -14,7 +14,7 @@ import java.util.TreeSet;
 
 /** Chooses the messages of an account that move now. */
 final class MessagesToMove {
-    private final ContentAges survey;
+    private final ContentAges contentAges;
     private final ObjectTimes times;
     private final Instant now;
     private final boolean isCommand;
@@ -33,14 +33,18 @@ final class MessagesToMove {
      * @param scanned as in the account's schedule
      */
     MessagesToMove(
-            ContentAges survey, ObjectTimes times, Instant now, boolean isCommand, long scanned) {
-        this.survey = survey;
+            ContentAges contentAges,
+            ObjectTimes times,
+            Instant now,
+            boolean isCommand,
+            long scanned) {
+        this.contentAges = contentAges;
         this.times = times;
         this.now = now;
         this.isCommand = isCommand;
         othersFrom = scanned;
-        othersTo = survey.lastSavedBy(now.minus(patience()));
-        last = isCommand ? survey.lastSavedBy(now) : Long.MAX_VALUE;
+        othersTo = contentAges.lastSavedBy(now.minus(patience()));
+        last = isCommand ? contentAges.lastSavedBy(now) : Long.MAX_VALUE;
     }
 
     private Duration patience() {
@@ -49,9 +53,9 @@ final class MessagesToMove {
 
     /** The partitions in which something may move. */
     NavigableSet<Long> partitions() {
-        NavigableSet<Long> all = new TreeSet<>(survey.partitions());
+        NavigableSet<Long> all = new TreeSet<>(contentAges.partitions());
         if (othersFrom < othersTo) {
-            survey.partitions(othersFrom, othersTo).forEach(all::add);
+            contentAges.partitions(othersFrom, othersTo).forEach(all::add);
         }
         return all;
     }
@@ -60,7 +64,7 @@ final class MessagesToMove {
     long scanned() {
         return Math.max(
                 othersFrom,
-                Math.min(othersTo, survey.lastSavedBy(now.minus(RetentionLimits.LEAST_AGE))));
+                Math.min(othersTo, contentAges.lastSavedBy(now.minus(RetentionLimits.LEAST_AGE))));
     }
 
     /**
@@ -74,12 +78,16 @@ final class MessagesToMove {
                         .filter(it -> !named.contains(it) && it.value() <= last)
                         .toList();
         List<Instant> ages =
-                unnamed.stream().filter(survey::contains).map(survey::since).sorted().toList();
+                unnamed.stream()
+                        .filter(contentAges::contains)
+                        .map(contentAges::since)
+                        .sorted()
+                        .toList();
         boolean isDue = isCommand;
         if (!ages.isEmpty()) {
             Instant due = ages.getFirst().plus(patience());
             Instant allOld = ages.getLast().plus(times.after());
-            due = survey.isComplete(partition) && allOld.isBefore(due) ? allOld : due;
+            due = contentAges.isComplete(partition) && allOld.isBefore(due) ? allOld : due;
             isDue |= !due.isAfter(now);
             if (due.isAfter(now)) {
                 visit.dueAt(due);
@@ -88,8 +96,8 @@ final class MessagesToMove {
         Instant old = isDue ? now.minus(times.after()) : Instant.MIN;
         return unnamed.stream()
                 .filter(it ->
-                        survey.contains(it)
-                                ? !survey.since(it).isAfter(old)
+                        contentAges.contains(it)
+                                ? !contentAges.since(it).isAfter(old)
                                 : it.value() >= othersFrom && it.value() < othersTo)
                 .toList();
     }

@@ -40,7 +40,7 @@ public final class Mover {
     private static final Duration POLL = Duration.ofSeconds(2);
 
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final Pace pace;
     private final Packer packer;
     private final ParcelCheck check;
@@ -51,13 +51,13 @@ public final class Mover {
      *
      * @param blobs reads from rows and from parcels
      */
-    public Mover(ObjectEnvironment environment, MoverPorts neighbours, BlobStore blobs) {
+    public Mover(ObjectEnvironment environment, MoverPorts ports, BlobStore blobs) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         pace = new Pace(environment);
-        packer = new Packer(environment, neighbours, blobs.uncached(), pace);
+        packer = new Packer(environment, ports, blobs.uncached(), pace);
         check = new ParcelCheck(environment, pace);
-        deletion = new RowDeletion(environment, neighbours, check);
+        deletion = new RowDeletion(environment, ports, check);
     }
 
     /**
@@ -101,11 +101,11 @@ public final class Mover {
             throw new MailException(MailError.CANNOT, "'culver objects return' has stopped moving");
         }
         Instant now = environment.now();
-        ContentAges survey = neighbours.survey(account);
-        var visit = new Visit(account, survey, tally, now.plus(interval()));
-        var choice =
+        ContentAges contentAges = ports.contentAges(account);
+        var visit = new Visit(account, contentAges, tally, now.plus(interval()));
+        var toMove =
                 new MessagesToMove(
-                        survey,
+                        contentAges,
                         environment.times(),
                         begun.orElse(now),
                         begun.isPresent(),
@@ -113,7 +113,7 @@ public final class Mover {
         boolean isAudit =
                 !schedule.audited()
                         .isAfter(begun.orElseGet(() -> now.minus(environment.times().audit())));
-        var partitions = new Partitions(visit, choice, isAudit);
+        var partitions = new Partitions(visit, toMove, isAudit);
         environment.keys().reseal(account);
         partitions.visitAll();
         environment
@@ -121,14 +121,14 @@ public final class Mover {
                 .setSchedule(
                         account,
                         new Schedule(
-                                visit.due(), isAudit ? now : schedule.audited(), choice.scanned()));
+                                visit.due(), isAudit ? now : schedule.audited(), toMove.scanned()));
     }
 
     /** The partitions of one visit. */
     private final class Partitions {
         private final Visit visit;
         private final AccountId account;
-        private final MessagesToMove choice;
+        private final MessagesToMove toMove;
         private final boolean isAudit;
 
         /** For each bucket, the sizes of the account's objects; listed at first use. */
@@ -137,15 +137,15 @@ public final class Mover {
         /** Of a partition; the others are visited all the same. */
         private Optional<RuntimeException> failure = Optional.empty();
 
-        Partitions(Visit visit, MessagesToMove choice, boolean isAudit) {
+        Partitions(Visit visit, MessagesToMove toMove, boolean isAudit) {
             this.visit = visit;
             this.account = visit.account();
-            this.choice = choice;
+            this.toMove = toMove;
             this.isAudit = isAudit;
         }
 
         void visitAll() {
-            NavigableSet<Long> unlabelled = choice.partitions();
+            NavigableSet<Long> unlabelled = toMove.partitions();
             environment
                     .records()
                     .forEachLabel(
@@ -208,7 +208,7 @@ public final class Mover {
                             label,
                             it -> needsRewriting(it) && Collections.disjoint(it.emails(), pending),
                             it -> packer.rewrite(visit, partition, it));
-            List<EmailId> chosen = choice.of(partition, label, visit);
+            List<EmailId> chosen = toMove.of(partition, label, visit);
             if (!chosen.isEmpty()) {
                 packer.pack(visit, chosen, Optional.empty());
                 label = environment.records().label(account, partition);

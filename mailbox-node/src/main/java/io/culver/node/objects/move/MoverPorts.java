@@ -8,7 +8,7 @@ import java.util.UUID;
 /** What moving needs of the rest of the service. */
 public interface MoverPorts {
     /** Fails with {@code NO_SUCH_ACCOUNT} if the account is deleted, or follows another server. */
-    ContentAges survey(AccountId account);
+    ContentAges contentAges(AccountId account);
 
     /**
      * Waits until the search index has all mail of the account, so that searches need no bucket.

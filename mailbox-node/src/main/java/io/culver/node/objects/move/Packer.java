@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** Plans parcels, and writes them to all buckets. Thread-safe. */
 final class Packer {
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final BlobStore source;
     private final Pace pace;
     private final Set<UUID> writing = ConcurrentHashMap.newKeySet();
@@ -31,9 +31,9 @@ final class Packer {
     /**
      * @param source reads from rows and from parcels
      */
-    Packer(ObjectEnvironment environment, MoverPorts neighbours, BlobStore source, Pace pace) {
+    Packer(ObjectEnvironment environment, MoverPorts ports, BlobStore source, Pace pace) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         this.source = source;
         this.pace = pace;
     }
@@ -69,7 +69,7 @@ final class Packer {
         Set<EmailId> deleted =
                 parcel.emails().stream()
                         .filter(it ->
-                                !visit.survey().contains(it)
+                                !visit.contentAges().contains(it)
                                         && !Content.exists(
                                                 environment.store().messages(),
                                                 visit.account(),
@@ -156,8 +156,8 @@ final class Packer {
         var chunks = new ChunkSource(source, account, contents);
         for (Content content : contents) {
             // One that is in no mailbox may be an upload that has not ended.
-            if (!writer.add(content, chunks) && visit.survey().contains(content.email())) {
-                neighbours.damaged(account, content.email());
+            if (!writer.add(content, chunks) && visit.contentAges().contains(content.email())) {
+                ports.damaged(account, content.email());
                 visit.tally().add(Tally.Kind.SKIPPED, 1);
             }
         }

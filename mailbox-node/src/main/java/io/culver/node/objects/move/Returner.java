@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 /** Brings the octets of parcels back into the store's rows, and drops the parcels. Thread-safe. */
 public final class Returner {
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final BlobStore source;
     private final BlobStore rows;
     private final Pace pace;
@@ -33,9 +33,9 @@ public final class Returner {
      *
      * @param blobs reads from rows and from parcels
      */
-    public Returner(ObjectEnvironment environment, MoverPorts neighbours, BlobStore blobs) {
+    public Returner(ObjectEnvironment environment, MoverPorts ports, BlobStore blobs) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         source = blobs.uncached();
         rows = environment.store().blobs().uncached();
         pace = new Pace(environment);
@@ -150,7 +150,7 @@ public final class Returner {
                                                                         !left.contains(email)))
                                                 : it);
         damaged.retainAll(after.emails(_ -> true));
-        damaged.forEach(it -> neighbours.damaged(account, it));
+        damaged.forEach(it -> ports.damaged(account, it));
         tally.add(Tally.Kind.SKIPPED, damaged.size());
         tally.add(
                 Tally.Kind.RETURNED,

@@ -28,12 +28,12 @@ import java.util.stream.Stream;
  */
 final class RowDeletion {
     private final ObjectEnvironment environment;
-    private final MoverPorts neighbours;
+    private final MoverPorts ports;
     private final ParcelCheck check;
 
-    RowDeletion(ObjectEnvironment environment, MoverPorts neighbours, ParcelCheck check) {
+    RowDeletion(ObjectEnvironment environment, MoverPorts ports, ParcelCheck check) {
         this.environment = environment;
-        this.neighbours = neighbours;
+        this.ports = ports;
         this.check = check;
     }
 
@@ -52,8 +52,8 @@ final class RowDeletion {
         environment.watch().requireReadable();
         AccountId account = visit.account();
         visit.beforeDeleting(() -> {
-            neighbours.requireReadersEverywhere();
-            neighbours.awaitIndex(account);
+            ports.requireReadersEverywhere();
+            ports.awaitIndex(account);
         });
         Map<EmailId, Content> contents =
                 Content.all(environment.store().messages(), account, parcel.emails());

@@ -6,7 +6,7 @@ import java.time.Instant;
 /** One visit of an account. Not thread-safe. */
 final class Visit {
     private final AccountId account;
-    private final ContentAges survey;
+    private final ContentAges contentAges;
     private final Tally tally;
     private Instant due;
     private boolean mayDeleteRows;
@@ -14,9 +14,9 @@ final class Visit {
     /**
      * @param due the latest time of the next visit
      */
-    Visit(AccountId account, ContentAges survey, Tally tally, Instant due) {
+    Visit(AccountId account, ContentAges contentAges, Tally tally, Instant due) {
         this.account = account;
-        this.survey = survey;
+        this.contentAges = contentAges;
         this.tally = tally;
         this.due = due;
     }
@@ -25,8 +25,8 @@ final class Visit {
         return account;
     }
 
-    ContentAges survey() {
-        return survey;
+    ContentAges contentAges() {
+        return contentAges;
     }
 
     Tally tally() {

@@ -123,7 +123,7 @@ public final class MissingMail {
             RecoveryRun run) {
         List<Loss> losses =
                 found.losses().stream().sorted(Comparator.comparing(Loss::first)).toList();
-        var homecoming =
+        var planner =
                 new ReturnPlanner(
                         found.now(),
                         losses.stream()
@@ -133,10 +133,10 @@ public final class MissingMail {
         for (Loss it : losses) {
             EmailSet emails = chosen.apply(it);
             if (!emails.isEmpty() || (isWhole && it.isMailboxGone())) {
-                homecoming.bringBack(it.mailbox(), it.wasInTrash(), it.rows(), emails);
+                planner.bringBack(it.mailbox(), it.wasInTrash(), it.rows(), emails);
             }
         }
         Instant since = losses.isEmpty() ? Instant.MAX : losses.getFirst().first();
-        return restore.carryOut(account, homecoming.plan(), since, run);
+        return restore.carryOut(account, planner.plan(), since, run);
     }
 }

@@ -129,9 +129,8 @@ final class ReturnPlanner {
      */
     static RecoveryPlan of(AccountState then, List<MailboxState> sources, AccountState now) {
         Predicate<MailboxState> wasInTrash = it -> DiscardedMail.isInTrash(then, it.name());
-        var homecoming =
-                new ReturnPlanner(now, sources.stream().filter(wasInTrash.negate()).toList());
-        EmailSet filed = homecoming.filedSince(then);
+        var planner = new ReturnPlanner(now, sources.stream().filter(wasInTrash.negate()).toList());
+        EmailSet filed = planner.filedSince(then);
         EmailSet present = EmailSet.of(now);
         long kept = 0;
         // The trash last: it gets nothing that another mailbox does.
@@ -139,14 +138,14 @@ final class ReturnPlanner {
                 sources.stream().sorted(Comparator.comparing(wasInTrash::test)).toList()) {
             boolean isTrash = wasInTrash.test(it);
             EmailSet missing =
-                    homecoming.lacking(homecoming.home(it, isTrash), EmailSet.of(it.messages()));
+                    planner.lacking(planner.home(it, isTrash), EmailSet.of(it.messages()));
             EmailSet wanted = missing.minus(isTrash ? present : filed);
             kept += missing.size() - wanted.size();
             present.addAll(wanted);
-            homecoming.bringBack(it, isTrash, it.messages().all(), wanted);
+            planner.bringBack(it, isTrash, it.messages().all(), wanted);
         }
-        homecoming.plan.keep(kept);
-        return homecoming.plan();
+        planner.plan.keep(kept);
+        return planner.plan();
     }
 
     /** The contents that mailboxes outside the trash have now, and did not have then. */

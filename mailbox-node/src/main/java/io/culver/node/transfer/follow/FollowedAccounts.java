@@ -29,16 +29,22 @@ public record FollowedAccounts(
         NewMailNotices notices,
         Clock clock) {
     /**
-     * Begins a run. Fails with {@code CANNOT} unless the account follows, or is new.
-     *
-     * @param opens whether the run only compares, and opens the account if it is equal
+     * Begins a run that only compares, and opens the account if it is equal. Fails with {@code
+     * CANNOT} unless the account follows.
      */
-    public FollowRun begin(DirectoryEntry entry, SourceAccount source, boolean opens) {
+    public FollowRun beginOpening(DirectoryEntry entry, SourceAccount source) {
         WholeState.Stored stored = owners.wholeState(entry.account()).read();
-        if (opens) {
-            requireFollowing(stored);
-        } else if (!stored.head().isFollowing()
-                && FollowingMark.isIn(stored.state().annotations())) {
+        requireFollowing(stored);
+        return new FollowRun(this, entry, stored, source, true);
+    }
+
+    /**
+     * Begins a run that copies what has changed. Fails with {@code CANNOT} unless the account
+     * follows, or is new.
+     */
+    public FollowRun beginCopying(DirectoryEntry entry, SourceAccount source) {
+        WholeState.Stored stored = owners.wholeState(entry.account()).read();
+        if (!stored.head().isFollowing() && FollowingMark.isIn(stored.state().annotations())) {
             throw new MailException(
                     MailError.CANNOT, "The account was opened, and follows no server any more");
         } else if (!stored.head().isFollowing() && stored.state().messageCount() > 0) {
@@ -46,10 +52,9 @@ public record FollowedAccounts(
                     MailError.CANNOT,
                     "The account has mail of its own: UIDs can be kept only in a new one");
         }
-        if (!opens) { // so that a quota without room is refused before any mail is fetched
-            var _ = domains.changeQuota(entry, source.quota(), () -> stored);
-        }
-        return new FollowRun(this, entry, stored, source, opens);
+        // Changes nothing, but refuses a quota without room before any mail is fetched.
+        var _ = domains.changeQuota(entry, source.quota(), () -> stored);
+        return new FollowRun(this, entry, stored, source, false);
     }
 
     private static void requireFollowing(WholeState.Stored stored) {

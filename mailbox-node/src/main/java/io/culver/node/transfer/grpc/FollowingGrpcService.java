@@ -99,7 +99,10 @@ public final class FollowingGrpcService extends FollowingGrpc.FollowingImplBase 
             SourceAccount source =
                     FollowingCodec.decode(
                             request.getBeginning(), name -> identifier(entry.account(), name));
-            run = accounts.begin(entry, source, request.getBeginning().getOpens());
+            run =
+                    request.getBeginning().getOpens()
+                            ? accounts.beginOpening(entry, source)
+                            : accounts.beginCopying(entry, source);
             responses.onNext(
                     FollowResponse.newBuilder()
                             .addAllFolders(run.differingFolders())
