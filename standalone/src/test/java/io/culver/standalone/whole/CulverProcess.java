@@ -24,7 +24,7 @@ public final class CulverProcess implements AutoCloseable {
     public static final String ACCOUNT = "alice";
     public static final String PASSWORD = "correct horse";
 
-    private static final Duration START = Duration.ofMinutes(4);
+    private static final Duration START = Duration.ofSeconds(90);
     private static final Duration POLL = Duration.ofMillis(50);
     private static final long STOP_SECONDS = 30;
 
