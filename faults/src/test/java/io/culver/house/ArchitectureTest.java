@@ -6,28 +6,15 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.codeUnits;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static io.culver.house.ProjectClasses.check;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.base.DescribedPredicate;
-import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
-import com.tngtech.archunit.lang.ArchRule;
-import io.culver.accounts.AccountService;
-import io.culver.mailbox.MailParts;
-import io.culver.mailbox.MailboxService;
-import io.culver.mailbox.peer.StoreCopy;
-import io.culver.mailbox.store.Store;
-import io.culver.node.MailboxNode;
-import io.culver.node.api.Call;
-import io.culver.node.api.OperationDispatcher;
-import io.culver.node.api.Topic;
-import io.culver.node.backup.StoreStart;
 import java.nio.file.Files;
 import java.time.Clock;
 import java.time.Instant;
@@ -35,31 +22,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of ARCHITECTURE.md: layers point inward, and each technology has one home. */
 class ArchitectureTest {
-    /** Large, and not ours. The rules still see who uses them. */
-    private static final Pattern GENERATED = Pattern.compile(".*/io/culver/proto/\\w+/v1/.*");
-
-    private static JavaClasses classes;
-
-    @BeforeAll
-    static void readClasses() {
-        String tests =
-                ArchitectureTest.class
-                        .getProtectionDomain()
-                        .getCodeSource()
-                        .getLocation()
-                        .getPath();
-        classes =
-                new ClassFileImporter()
-                        .withImportOption(location -> !location.contains(tests))
-                        .withImportOption(location -> !location.matches(GENERATED))
-                        .importPackages("io.culver");
-    }
 
     /** A rule holds for nothing in a module that is missing from the class path. */
     @Test
@@ -82,7 +48,7 @@ class ArchitectureTest {
                         "testkit",
                         "perf",
                         "faults")) {
-            assertTrue(classes.containPackage("io.culver." + name), name);
+            assertTrue(ProjectClasses.ALL.containPackage("io.culver." + name), name);
         }
     }
 
@@ -156,79 +122,6 @@ class ArchitectureTest {
                                                         "io.culver.file.."))));
     }
 
-    /** So whatever the console can do, a panel can, and with the same checks. */
-    @Test
-    void theHttpFrontEndKnowsOnlyOperations() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAPackage("io.culver.http..")
-                        .should()
-                        .dependOnClassesThat(
-                                resideInAPackage("io.culver..")
-                                        .and(
-                                                resideOutsideOfPackages(
-                                                        "io.culver.http..",
-                                                        "io.culver.node..",
-                                                        "io.culver.proto..",
-                                                        "io.culver.model.."))));
-        check(
-                noClasses()
-                        .that()
-                        .resideInAPackage("io.culver.http..")
-                        .should()
-                        .dependOnClassesThat()
-                        .belongToAnyOf(Call.class, OperationDispatcher.class, MailboxNode.class));
-    }
-
-    @Test
-    void theCoreAndTheOtherServicesKnowNoTopic() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(
-                                "io.culver.mailbox..",
-                                "io.culver.accounts..",
-                                "io.culver.imap..",
-                                "io.culver.lmtp..",
-                                "io.culver.search..")
-                        .should()
-                        .dependOnClassesThat()
-                        .resideInAPackage("io.culver.node.."));
-    }
-
-    /** So an operation gets only what its topic names. */
-    @Test
-    void onlyTopicsSeeTheWholeCore() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAPackage("io.culver.node.*..")
-                        .and()
-                        .doNotImplement(Topic.class)
-                        .should()
-                        .dependOnClassesThat()
-                        .belongToAnyOf(
-                                MailboxService.class, MailParts.class, AccountService.class));
-    }
-
-    @Test
-    void aNodeRepeatsWorkOnlyByRounds() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage(
-                                "io.culver.mailbox..", "io.culver.accounts..", "io.culver.node..")
-                        .should()
-                        .callMethodWhere(
-                                describe(
-                                        "starts a timer",
-                                        call ->
-                                                call.getName()
-                                                        .matches(
-                                                                "schedule(AtFixedRate|WithFixedDelay)"))));
-    }
-
     @Test
     void accountsKnowNoMailAndStorageKnowsNeither() {
         check(
@@ -253,43 +146,6 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAPackage("io.culver.accounts.."));
-    }
-
-    /** Classes that build a node or open a store may see more. */
-    @Test
-    void theMailSideSeesFewClassesOfAccounts() {
-        String seen =
-                "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
-                        + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
-                        + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
-                        + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|SharingRecords)";
-        check(
-                noClasses()
-                        .that()
-                        .resideInAPackage("io.culver.mailbox.*..")
-                        .and()
-                        .haveNameNotMatching(
-                                ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes)(\\$.*)?")
-                        .should()
-                        .dependOnClassesThat(
-                                resideInAPackage("io.culver.accounts..")
-                                        .and(not(nameMatching(".*\\." + seen + "(\\$.*)?")))));
-    }
-
-    /**
-     * All others use {@code AccountService.store}, which knows the forms of a name, or look up no
-     * name.
-     */
-    @Test
-    void onlyTheServiceTakesAccountsFromTheStore() {
-        check(
-                noClasses()
-                        .that()
-                        .resideInAnyPackage("io.culver.mailbox..", "io.culver.node..")
-                        .and()
-                        .doNotBelongToAnyOf(MailboxService.class, StoreCopy.class, StoreStart.class)
-                        .should()
-                        .callMethod(Store.class, "accounts"));
     }
 
     @Test
@@ -372,12 +228,12 @@ class ArchitectureTest {
         slices().matching("io.culver.imap.extension.(*)..")
                 .should()
                 .notDependOnEachOther()
-                .check(classes);
+                .check(ProjectClasses.ALL);
     }
 
     @Test
     void packagesHaveNoCycles() {
-        slices().matching("io.culver.(**)").should().beFreeOfCycles().check(classes);
+        slices().matching("io.culver.(**)").should().beFreeOfCycles().check(ProjectClasses.ALL);
     }
 
     @Test
@@ -483,9 +339,5 @@ class ArchitectureTest {
                         .orShould()
                         .dependOnClassesThat()
                         .areAssignableTo(Executors.class));
-    }
-
-    private static void check(ArchRule rule) {
-        rule.check(classes);
     }
 }

@@ -13,6 +13,8 @@ import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.mailbox.domain.Story;
+import io.culver.mailbox.ingest.ContentWriter;
+import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.OwnerRig;
@@ -21,6 +23,9 @@ import io.culver.model.AclIdentifier;
 import io.culver.model.Actor;
 import io.culver.model.AnnotationName;
 import io.culver.model.Attempt;
+import io.culver.model.BlobId;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
 import io.culver.model.Flag;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -39,6 +44,7 @@ import io.culver.model.sieve.UserScripts;
 import io.culver.node.past.history.AccountHistory;
 import io.culver.node.past.history.RestoreMail;
 import io.culver.testkit.ManualClock;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,6 +52,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -253,6 +260,44 @@ class RestoreMailTest {
 
         assertEquals(before.list(), owner().current().list());
         assertTrue(owner().current().mailbox(new MailboxName("Restored/b")).isEmpty());
+    }
+
+    @Test
+    void undeletedContentsOutlastTheRetentionOfTheirExpunge() {
+        fill("a", 2);
+        List<EmailId> emails = messages(mailbox("a")).stream().map(NewMessage::email).toList();
+        emails.forEach(this::storeContent);
+        expunge("a", uids(1, 1));
+        sweepDaily(10);
+
+        assertEquals(1, past.undelete(OwnerRig.ACCOUNT, ANY, INTO).messages());
+        expunge("a", uids(2, 2));
+        sweepDaily(25);
+
+        assertEquals(
+                Set.of(emails.getFirst()),
+                rig.store().messages().get(OwnerRig.ACCOUNT, emails).found().keySet());
+    }
+
+    private void storeContent(EmailId email) {
+        byte[] octets = "Subject: hello\r\n\r\nworld\r\n".getBytes(StandardCharsets.US_ASCII);
+        var writes = new PendingWrites(Runnable::run);
+        var writer =
+                new ContentWriter(
+                        rig.store().blobs(),
+                        writes,
+                        new BlobId(new UUID(77, email.value())),
+                        new DataSize(octets.length));
+        writer.write(ByteBuffer.wrap(octets));
+        rig.store().messages().put(OwnerRig.ACCOUNT, email, writer.finish());
+        writes.await();
+    }
+
+    private void sweepDaily(int days) {
+        for (int i = 0; i < days; i++) {
+            clock.advance(Duration.ofDays(1));
+            var _ = node.retention().sweep(OwnerRig.ACCOUNT);
+        }
     }
 
     @Test

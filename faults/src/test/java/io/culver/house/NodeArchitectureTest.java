@@ -1,0 +1,157 @@
+package io.culver.house;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static io.culver.house.ProjectClasses.check;
+
+import io.culver.accounts.AccountService;
+import io.culver.mailbox.MailParts;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.store.Store;
+import io.culver.node.MailboxNode;
+import io.culver.node.api.Call;
+import io.culver.node.api.OperationDispatcher;
+import io.culver.node.api.Topic;
+import io.culver.node.backup.StoreStart;
+import org.junit.jupiter.api.Test;
+
+/** What the core of a mailbox node, its topics and the HTTP front end may know of each other. */
+class NodeArchitectureTest {
+    /** The packages in which topics do their work on mail. */
+    private static final String[] WORK_ON_MAIL = {
+        "io.culver.node.backup",
+        "io.culver.node.event.*..",
+        "io.culver.node.expiry",
+        "io.culver.node.objects.*..",
+        "io.culver.node.past.*..",
+        "io.culver.node.spam",
+        "io.culver.node.transfer.*.."
+    };
+
+    /** So whatever the console can do, a panel can, and with the same checks. */
+    @Test
+    void theHttpFrontEndKnowsOnlyOperations() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.http..")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver..")
+                                        .and(
+                                                resideOutsideOfPackages(
+                                                        "io.culver.http..",
+                                                        "io.culver.node..",
+                                                        "io.culver.proto..",
+                                                        "io.culver.model.."))));
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.http..")
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(Call.class, OperationDispatcher.class, MailboxNode.class)
+                        .orShould()
+                        .dependOnClassesThat()
+                        .implement(Topic.class)
+                        .orShould()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(WORK_ON_MAIL));
+    }
+
+    @Test
+    void theCoreAndTheOtherServicesKnowNoTopic() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..",
+                                "io.culver.accounts..",
+                                "io.culver.imap..",
+                                "io.culver.lmtp..",
+                                "io.culver.search..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAPackage("io.culver.node.."));
+    }
+
+    /** So an operation gets only what its topic names. */
+    @Test
+    void onlyTopicsSeeTheWholeCore() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.node.*..")
+                        .and()
+                        .doNotImplement(Topic.class)
+                        .should()
+                        .dependOnClassesThat()
+                        .belongToAnyOf(
+                                MailboxService.class, MailParts.class, AccountService.class));
+    }
+
+    @Test
+    void aNodeRepeatsWorkOnlyByRounds() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..", "io.culver.accounts..", "io.culver.node..")
+                        .should()
+                        .callMethodWhere(
+                                describe(
+                                        "starts a timer",
+                                        call ->
+                                                call.getName()
+                                                        .matches(
+                                                                "schedule(AtFixedRate|WithFixedDelay)"))));
+    }
+
+    /** Classes that build a node or open a store may see more, and a move carries all records. */
+    @Test
+    void theMailSideSeesFewClassesOfAccounts() {
+        String seen =
+                "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
+                        + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
+                        + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
+                        + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|SharingRecords)";
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.mailbox.*..")
+                        .or()
+                        .resideInAnyPackage(WORK_ON_MAIL)
+                        .and()
+                        .doNotImplement(Topic.class)
+                        .and()
+                        .resideOutsideOfPackage("io.culver.node.transfer.move")
+                        .and()
+                        .haveNameNotMatching(
+                                ".*\\.((Memory|Embedded|Cassandra)Store|PeerNodes|AccountPartCodec)(\\$.*)?")
+                        .should()
+                        .dependOnClassesThat(
+                                resideInAPackage("io.culver.accounts..")
+                                        .and(not(nameMatching(".*\\." + seen + "(\\$.*)?")))));
+    }
+
+    /**
+     * All others use {@code AccountService.store}, which knows the forms of a name, or look up no
+     * name.
+     */
+    @Test
+    void onlyTheServiceTakesAccountsFromTheStore() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAnyPackage("io.culver.mailbox..", "io.culver.node..")
+                        .and()
+                        .doNotBelongToAnyOf(MailboxService.class, StoreCopy.class, StoreStart.class)
+                        .should()
+                        .callMethod(Store.class, "accounts"));
+    }
+}
