@@ -68,6 +68,16 @@ class DebianScriptsTest {
                         .contains("ReadWritePaths=-/var/backups/culver"));
     }
 
+    /** So that {@code serve --check} works before the service has run. */
+    @Test
+    void makeTheDataDirectoryUnlessItExists() throws IOException, InterruptedException {
+        String made = "install -d -o culver -g culver -m 700 " + root + "/var/lib/culver";
+        assertTrue(run("postinst", "configure").contains(made));
+
+        write("var/lib/culver/token", "");
+        assertFalse(run("postinst", "configure").contains(made));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "false, '    socket: /run/culver/lmtp', true",
