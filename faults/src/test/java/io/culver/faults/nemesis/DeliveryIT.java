@@ -32,12 +32,14 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Postfix delivers while mailbox nodes and Cassandra nodes are killed: each message arrives once,
  * and none is returned.
  */
 @Proof(group = ProofGroup.STORMS, minutes = 11)
+@Isolated // beside the clusters of StormIT, a killed Cassandra node takes minutes to start
 class DeliveryIT {
     private static final int MESSAGES =
             Integer.getInteger("delivery.messages", ProofSize.of(500, 10_000));
