@@ -24,3 +24,8 @@ else
     echo "culver: no JDK 25 found. Install one (for example Eclipse Temurin 25) or set CULVER_JAVA_HOME to it." >&2
     exit 1
 fi
+
+# Without a locale, Java cannot use file names with umlauts, such as those of a checkout or of tests.
+case "$(locale charmap 2>/dev/null)" in
+    '' | ANSI_X3.4-1968 | US-ASCII) export LC_ALL=C.UTF-8 ;;
+esac
