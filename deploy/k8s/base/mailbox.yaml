@@ -38,6 +38,8 @@ spec:
             requests:
               cpu: "1"
               memory: 6Gi
+              # For the files of running imports and exports.
+              ephemeral-storage: 5Gi
             limits:
               memory: 6Gi
           volumeMounts:

@@ -11,6 +11,13 @@ resources:
   - certificates.yaml
   - secrets.yaml
 
+# README.md says what each of these needs.
+components:
+  # - ../../components/bucket
+  # - ../../components/imports
+  # - ../../components/ingress
+  # - ../../components/rspamd
+
 configMapGenerator:
   - name: culver
     files:

@@ -3,6 +3,7 @@ package io.culver.house;
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
@@ -10,17 +11,22 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import io.culver.standalone.config.ConfigFile;
 import io.culver.standalone.config.EnvironmentVariables;
 import io.culver.standalone.config.Settings;
+import io.culver.transfer.migration.SourceFiles;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KubernetesResource;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.autoscaling.v2.MetricSpec;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
@@ -86,7 +93,10 @@ class ManifestsTest {
     @MethodSource("overlays")
     @Tag("slow")
     void overlaysHaveKnownFieldsAndKeys(Path overlay) throws IOException, InterruptedException {
-        List<KubernetesResource> resources = resources(overlay);
+        assertKnownKeys(resources(overlay));
+    }
+
+    private void assertKnownKeys(List<KubernetesResource> resources) throws IOException {
         Map<String, Object> file = new HashMap<>();
         for (KubernetesResource resource : resources) {
             if (resource instanceof ConfigMap configuration) {
@@ -187,6 +197,110 @@ class ManifestsTest {
                         .filter(it -> it.getKind().equals("StatefulSet"))
                         .map(it -> it.getName())
                         .toList());
+    }
+
+    /** A number in the manifest would overrule the autoscaler at each apply; 0 turns it off. */
+    @Test
+    void autoscalersOwnTheNumberOfPods() throws IOException, InterruptedException {
+        Path overlay = MANIFESTS.resolve(PRODUCTION);
+        List<String> scaled =
+                all(HorizontalPodAutoscaler.class, overlay).stream()
+                        .map(it -> it.getSpec().getScaleTargetRef().getName())
+                        .toList();
+        for (Deployment it : all(Deployment.class, overlay)) {
+            String name = it.getMetadata().getName();
+            assertTrue(scaled.contains(name), name);
+            assertNull(it.getSpec().getReplicas(), name);
+        }
+    }
+
+    /** The production overlay with all components that it offers. */
+    private Path withComponents() throws IOException {
+        PathUtils.copyDirectory(MANIFESTS, folder);
+        Path file = folder.resolve(PRODUCTION).resolve("kustomization.yaml");
+        Files.writeString(file, Files.readString(file).replace("# - ../", "- ../"));
+        return folder.resolve(PRODUCTION);
+    }
+
+    @Test
+    void componentsHaveKnownKeysAndTheSecretsThatTheyName()
+            throws IOException, InterruptedException {
+        Path overlay = withComponents();
+        assertKnownKeys(resources(overlay));
+        Set<String> provided = secretFiles(overlay);
+        for (Deployment deployment : all(Deployment.class, overlay)) {
+            PodTemplateSpec pod = deployment.getSpec().getTemplate();
+            for (Object value : keys(pod).values()) {
+                Path file = Path.of(value.toString());
+                if (file.startsWith("/etc/culver")) {
+                    String secret =
+                            volume(pod, String.valueOf(file.getParent()))
+                                    .getSecret()
+                                    .getSecretName();
+                    assertTrue(
+                            provided.contains(secret + "/" + file.getFileName()), file::toString);
+                }
+            }
+        }
+    }
+
+    /** What cert-manager and External Secrets create, as SECRET/FILE. */
+    private static Set<String> secretFiles(Path overlay) throws IOException, InterruptedException {
+        Set<String> files = new HashSet<>();
+        for (Object manifest : new Yaml().loadAll(rendered(overlay))) {
+            JsonNode tree = STRICT.valueToTree(manifest);
+            for (JsonNode it : tree.at("/spec/data")) {
+                files.add(
+                        tree.at("/metadata/name").asString()
+                                + "/"
+                                + it.path("secretKey").asString());
+            }
+            if (tree.path("kind").asString().equals("Certificate")) {
+                Stream.of("/tls.crt", "/tls.key", "/ca.crt")
+                        .forEach(it -> files.add(tree.at("/spec/secretName").asString() + it));
+            }
+        }
+        return files;
+    }
+
+    private static Volume volume(PodTemplateSpec pod, String path) {
+        return pod.getSpec().getContainers().getFirst().getVolumeMounts().stream()
+                .filter(it -> it.getMountPath().equals(path))
+                .flatMap(mount ->
+                        pod.getSpec().getVolumes().stream()
+                                .filter(it -> it.getName().equals(mount.getName())))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no volume at " + path));
+    }
+
+    @Test
+    void mailboxPodsReachBucketAndRspamdAndShareTheRecordsOfImports()
+            throws IOException, InterruptedException {
+        Path overlay = withComponents();
+        PodTemplateSpec pod =
+                all(Deployment.class, overlay).stream()
+                        .filter(it -> it.getMetadata().getName().equals("mailbox"))
+                        .findFirst()
+                        .orElseThrow()
+                        .getSpec()
+                        .getTemplate();
+        List<Integer> ports =
+                all(NetworkPolicy.class, overlay).stream()
+                        .map(NetworkPolicy::getSpec)
+                        .filter(it -> it.getPodSelector().getMatchLabels().containsValue("mailbox"))
+                        .flatMap(it -> it.getEgress().stream())
+                        .flatMap(it -> it.getPorts().stream())
+                        .map(it -> it.getPort().getIntVal())
+                        .toList();
+        for (String key : List.of("culver.objects.endpoint", "culver.spam.rspamd")) {
+            URL url = URI.create(String.valueOf(keys(pod).get(key))).toURL();
+            assertTrue(
+                    ports.contains(url.getPort() < 0 ? url.getDefaultPort() : url.getPort()), key);
+        }
+        Path records = SourceFiles.in(Path.of("/var/lib/culver/data")).records();
+        assertEquals(
+                "imports",
+                volume(pod, records.toString()).getPersistentVolumeClaim().getClaimName());
     }
 
     /** The value of a variable, or the field of the pod that it comes from. */
