@@ -54,8 +54,7 @@ public final class AccountService implements AutoCloseable {
                     0,
                     TimeUnit.SECONDS,
                     new ArrayBlockingQueue<>(LoginHistoryLimits.RECORDED_LOGINS_QUEUE),
-                    Thread.ofVirtual().factory(),
-                    new ThreadPoolExecutor.DiscardPolicy());
+                    Thread.ofVirtual().factory());
 
     private final AccountStore store;
     private final HostedDomains domains;

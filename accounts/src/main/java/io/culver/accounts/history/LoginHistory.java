@@ -29,12 +29,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records logins in the history of their account. The first login of a client is written at once.
@@ -42,14 +41,13 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class LoginHistory {
-    private static final Logger log = LoggerFactory.getLogger(LoginHistory.class);
-
     private final LoginHistories histories;
     private final AccountDirectory directory;
     private final Executor background;
     private final Clock clock;
     private final RandomGenerator random;
     private final LoginAlarms alarms;
+    private final UnrecordedLogins unrecorded;
     private final Cache<Kind, Repeated> recent;
     private volatile AlarmReceiver receiver = (_, _) -> () -> {};
 
@@ -67,7 +65,7 @@ public final class LoginHistory {
     /**
      * Records in this store.
      *
-     * @param background writes; may drop tasks
+     * @param background writes; may reject tasks
      * @param countries finds the country of a client, to notice logins from a new country
      */
     public LoginHistory(
@@ -78,6 +76,7 @@ public final class LoginHistory {
             Countries countries,
             MeterRegistry meters) {
         alarms = new LoginAlarms(countries, meters);
+        unrecorded = new UnrecordedLogins(clock, meters);
         this.histories = store.logins();
         this.directory = store.directory();
         this.background = background;
@@ -174,7 +173,7 @@ public final class LoginHistory {
         if (known == fresh) {
             var first = new Repeated();
             first.add(now);
-            background.execute(() -> write(kind, first.of(kind)));
+            writeLater(kind, first.of(kind));
         } else {
             known.add(now);
         }
@@ -185,7 +184,7 @@ public final class LoginHistory {
         if (kind != null && repeated != null) {
             PastLogins logins = repeated.of(kind);
             if (logins.count() > 0) {
-                background.execute(() -> write(kind, logins));
+                writeLater(kind, logins);
                 if (cause == RemovalCause.EXPIRED) {
                     recent.put(kind, new Repeated()); // so the next login is counted
                 }
@@ -204,6 +203,14 @@ public final class LoginHistory {
         recent.cleanUp();
     }
 
+    private void writeLater(Kind kind, PastLogins logins) {
+        try {
+            background.execute(() -> write(kind, logins));
+        } catch (RejectedExecutionException _) {
+            unrecorded.add(logins, "Too many logins wait to be written");
+        }
+    }
+
     private void write(Kind kind, PastLogins logins) {
         try {
             Optional<AccountId> account =
@@ -213,7 +220,7 @@ public final class LoginHistory {
                 write(kind.name(), account.get(), logins);
             }
         } catch (MailException e) {
-            log.atDebug().setCause(e).log("Login not recorded in the account's history");
+            unrecorded.add(logins, String.valueOf(e.getMessage()));
         }
     }
 
@@ -244,6 +251,7 @@ public final class LoginHistory {
                 written.run();
             }
         }
+        unrecorded.add(logins, "Other logins kept changing the history");
     }
 
     /** Sets what is notified of alarms from now on. */

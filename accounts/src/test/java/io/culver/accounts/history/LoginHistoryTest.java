@@ -3,10 +3,15 @@ package io.culver.accounts.history;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.culver.accounts.limits.LoginHistoryLimits;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.accounts.store.memory.MemoryAccountStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -31,8 +36,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
 
 class LoginHistoryTest {
     private static final LoginName ADA = new LoginName("ada");
@@ -144,6 +152,103 @@ class LoginHistoryTest {
         clock.advance(LoginHistoryLimits.LOGINS_COUNTED);
         history.writeCounted();
         assertEquals(1, writes.size());
+    }
+
+    private LoginHistory historyOn(LoginHistories logins, Executor background) {
+        var other =
+                new AccountStore(
+                        store.directory(),
+                        store.credentials(),
+                        logins,
+                        store.grants(),
+                        store.sharing(),
+                        store.registry());
+        return new LoginHistory(other, background, clock, new Random(1), Countries.NONE, meters);
+    }
+
+    /** Three logins, in two writes. */
+    private static void logInThrice(LoginHistory history) {
+        var identity = new Identity(ACCOUNT, ADA, Identity.PASSWORD);
+        for (int i = 0; i < 3; i++) {
+            assertEquals(identity, history.record(request(ADA, PHONE), _ -> identity));
+        }
+        history.flush();
+    }
+
+    private double unrecorded() {
+        return meters.get("culver_unrecorded_logins_total").counter().count();
+    }
+
+    @Test
+    void countsLoginsThatTheQueueRejectsAndWarnsOnceAMinute() {
+        Thread own = Thread.currentThread(); // other tests log meanwhile
+        var warnings =
+                new ListAppender<ILoggingEvent>() {
+                    @Override
+                    protected void append(ILoggingEvent event) {
+                        if (Thread.currentThread().equals(own)) {
+                            super.append(event);
+                        }
+                    }
+                };
+        var logger = (Logger) LoggerFactory.getLogger(UnrecordedLogins.class);
+        warnings.start();
+        logger.addAppender(warnings);
+        try {
+            LoginHistory full =
+                    historyOn(
+                            store.logins(),
+                            _ -> {
+                                throw new RejectedExecutionException();
+                            });
+            logInThrice(full);
+            clock.advance(Duration.ofSeconds(59));
+            logInThrice(full);
+            assertEquals(1, warnings.list.size());
+            clock.advance(Duration.ofSeconds(1));
+            logInThrice(full);
+            assertEquals(2, warnings.list.size());
+            assertEquals(9, unrecorded());
+        } finally {
+            logger.detachAppender(warnings);
+        }
+    }
+
+    /** A store in which something happens between each read and its write. */
+    private record Disturbed(LoginHistories stored, Runnable beforeWrite)
+            implements LoginHistories {
+        @Override
+        public Optional<StoredLogins> find(AccountId account) {
+            return stored.find(account);
+        }
+
+        @Override
+        public boolean swap(AccountId account, Optional<UUID> expected, StoredLogins next) {
+            beforeWrite.run();
+            return stored.swap(account, expected, next);
+        }
+
+        @Override
+        public void delete(AccountId account) {
+            stored.delete(account);
+        }
+    }
+
+    @Test
+    void countsLoginsThatLoseAllRacesOrMeetAnOutage() {
+        LoginHistory otherNode = historyOn(store.logins(), Runnable::run);
+        logInThrice(
+                historyOn(
+                        new Disturbed(store.logins(), () -> logInThrice(otherNode)),
+                        Runnable::run));
+        assertEquals(3, unrecorded());
+
+        Runnable outage =
+                () -> {
+                    throw new MailException(MailError.UNAVAILABLE, "The store does not answer");
+                };
+        logInThrice(historyOn(new Disturbed(store.logins(), outage), Runnable::run));
+        assertEquals(6, unrecorded());
     }
 
     @Test
