@@ -316,6 +316,21 @@ class ManyAccountsTest {
                 .toList();
     }
 
+    /** The console's search relies on this. */
+    @Test
+    void aPageOfOneWholeAddressScansNothing() {
+        var name = new LoginName(in(SMALL).getLast());
+        var one =
+                new FindAccounts(name.value(), Optional.empty(), Optional.empty(), Optional.of(1));
+        for (Caller caller : List.of(operator, BareNode.administratorOf(SMALL))) {
+            reads.set(0);
+            FindAccounts.Page page = node.run(one, caller);
+            assertTrue(reads.get() <= 3, () -> reads + " reads");
+            assertEquals(name, page.accounts().getFirst().account());
+            assertTrue(page.next().isPresent());
+        }
+    }
+
     @Test
     void findsAWholeNameAtOnceAndAPartInBoundedCalls() {
         LoginName last = entry(accounts() - 1).login();

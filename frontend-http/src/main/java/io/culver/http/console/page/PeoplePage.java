@@ -23,8 +23,9 @@ final class PeoplePage {
             return visit.show("people", Map.of());
         }
         Listing<FindAccounts.Match> found =
-                Listing.of(
-                        visit,
+                find(
+                        text.get(),
+                        visit.form().optional("after", String.class),
                         (after, limit) -> {
                             var page =
                                     visit.run(
@@ -33,5 +34,19 @@ final class PeoplePage {
                             return new Listing<>(page.accounts(), page.next());
                         });
         return visit.show("people", Map.of("found", found));
+    }
+
+    /**
+     * A whole address is shown alone. The scan for names that contain it begins on the next page.
+     */
+    static Listing<FindAccounts.Match> find(
+            String text, Optional<String> after, Listing.Source<FindAccounts.Match> source) {
+        if (after.isEmpty() && text.indexOf('@') > 0) {
+            Listing<FindAccounts.Match> first = source.read(after, Optional.of(1));
+            if (first.entries().stream().anyMatch(FindAccounts.Match::exact)) {
+                return first;
+            }
+        }
+        return Listing.of(after, Listing.SIZE, source);
     }
 }

@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.culver.http.console.text.Language;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Request;
+import io.culver.model.LoginName;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.node.account.QuotaAmount;
+import io.culver.node.listing.FindAccounts;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -16,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +70,37 @@ class PagePartsTest {
         assertEquals(
                 Optional.of(String.valueOf(Listing.MAX_CALLS)),
                 Listing.of(Optional.empty(), Listing.SIZE, everyThird).next());
+    }
+
+    /** The calls for one page of a search in an endless directory, which has Ada. */
+    private static List<Integer> limitsOfSearch(String text, Optional<String> after) {
+        var ada = new LoginName("ada@example.org");
+        var match =
+                new FindAccounts.Match(ada, ada, List.of("ada", ada.value()).contains(text), false);
+        List<Integer> limits = new ArrayList<>();
+        var found =
+                PeoplePage.find(
+                        text,
+                        after,
+                        (from, limit) -> {
+                            limits.add(limit.orElseThrow());
+                            return new Listing<>(
+                                    from.isEmpty() ? List.of(match) : List.of(),
+                                    Optional.of("more"));
+                        });
+        assertEquals(
+                new Listing<>(after.isEmpty() ? List.of(match) : List.of(), Optional.of("more")),
+                found);
+        return limits;
+    }
+
+    @Test
+    void onlyAWholeAddressEndsTheSearch() {
+        assertEquals(List.of(1), limitsOfSearch("ada@example.org", Optional.empty()));
+        assertEquals(
+                Listing.MAX_CALLS, limitsOfSearch("ada@example.org", Optional.of("more")).size());
+        assertEquals(Listing.MAX_CALLS, limitsOfSearch("ada", Optional.empty()).size());
+        assertEquals(1 + Listing.MAX_CALLS, limitsOfSearch("ada@ex", Optional.empty()).size());
     }
 
     @Test
