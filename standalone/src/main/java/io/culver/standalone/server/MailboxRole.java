@@ -2,6 +2,7 @@ package io.culver.standalone.server;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.history.Countries;
+import io.culver.accounts.source.IdentitySources;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
@@ -24,6 +25,7 @@ import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
 import io.culver.standalone.config.MailboxSettings;
 import io.culver.standalone.config.Settings;
+import io.culver.standalone.config.StoreKind;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Server;
 import io.grpc.ServerCredentials;
@@ -32,6 +34,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Starts the mailbox service, and the port for the commands of operators. */
 final class MailboxRole {
@@ -127,20 +130,27 @@ final class MailboxRole {
                         Management.STORE,
                         new StoreProbe(
                                 it -> store.accounts().directory().find(it), process.threads()));
-        return MailboxNode.open(
-                config,
-                ofTopics,
-                store,
-                objects,
-                search,
-                Identities.of(settings, process.clock(), closers),
-                NodeEnvironment.of(
-                        peers,
-                        process.clock(),
-                        process.random(),
-                        process.meters(),
-                        tracing.tracer()),
-                surroundings);
+        IdentitySources identities = Identities.of(settings, process.clock(), closers);
+        Supplier<MailboxNode> node =
+                () ->
+                        MailboxNode.open(
+                                config,
+                                ofTopics,
+                                store,
+                                objects,
+                                search,
+                                identities,
+                                NodeEnvironment.of(
+                                        peers,
+                                        process.clock(),
+                                        process.random(),
+                                        process.meters(),
+                                        tracing.tracer()),
+                                surroundings);
+        // A failure of the local disk does not pass by itself.
+        return StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA
+                ? StoreWait.read(process.meters(), node)
+                : node.get();
     }
 
     private NodeSettings ofTopics() {

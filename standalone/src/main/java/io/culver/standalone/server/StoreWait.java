@@ -1,8 +1,14 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.store.Store;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.storage.UnreachableStoreException;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -21,7 +27,7 @@ final class StoreWait {
     /**
      * Fails at once for reasons that do not pass by themselves, and if the thread is interrupted.
      */
-    static Store open(Supplier<Store> open) {
+    static <T> T open(Supplier<T> open) {
         long nextWarning = System.nanoTime();
         while (true) {
             try {
@@ -39,5 +45,28 @@ final class StoreWait {
                 }
             }
         }
+    }
+
+    /**
+     * Creates something that reads an open store, and repeats that while the store is unavailable.
+     *
+     * @param meters loses the gauges of a failed attempt, which would hide those of the next one
+     */
+    static <T> T read(MeterRegistry meters, Supplier<T> create) {
+        return open(() -> {
+            Set<Meter> before = Set.copyOf(meters.getMeters());
+            try {
+                return create.get();
+            } catch (MailException failure) {
+                if (failure.error() != MailError.UNAVAILABLE) {
+                    throw failure;
+                }
+                meters.getMeters().stream()
+                        .filter(it -> it instanceof Gauge || it instanceof FunctionCounter)
+                        .filter(it -> !before.contains(it))
+                        .forEach(meters::remove);
+                throw new UnreachableStoreException(String.valueOf(failure.getMessage()), failure);
+            }
+        });
     }
 }

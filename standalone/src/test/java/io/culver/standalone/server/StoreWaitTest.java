@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.storage.UnreachableStoreException;
 import io.culver.storage.UnusableStoreException;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.ConnectException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Which failures to open a store are waited for. */
@@ -33,7 +38,31 @@ class StoreWaitTest {
         assertEquals(1, tries.get());
     }
 
-    private Store openAfter(UnusableStoreException failure) {
+    @Test
+    void repeatsFirstReadsAndKeepsTheGaugesOfTheLastAttempt() {
+        var meters = new SimpleMeterRegistry();
+        Gauge.builder("earlier", () -> 7).register(meters);
+        Supplier<Store> create =
+                () -> {
+                    int attempt = tries.get() + 1;
+                    Gauge.builder("attempt", () -> attempt).register(meters);
+                    return openAfter(new MailException(MailError.UNAVAILABLE, "slow"));
+                };
+        try (Store _ = StoreWait.read(meters, create)) {
+            assertEquals(2, meters.get("attempt").gauge().value());
+            assertEquals(7, meters.get("earlier").gauge().value());
+        }
+    }
+
+    @Test
+    void failsAtOnceIfAReadIsRefused() {
+        var refusal = new MailException(MailError.CANNOT, "refused");
+        assertThrows(
+                MailException.class,
+                () -> StoreWait.read(new SimpleMeterRegistry(), () -> openAfter(refusal)));
+    }
+
+    private Store openAfter(RuntimeException failure) {
         if (tries.getAndIncrement() == 0) {
             throw failure;
         }

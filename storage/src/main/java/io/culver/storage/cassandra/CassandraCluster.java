@@ -88,11 +88,14 @@ public final class CassandraCluster {
                     .strongReference(true)
                     .register(meters);
             return store;
-        } catch (DriverException e) {
-            session.close();
-            throw new StartFailure(config, e).whileOpening();
         } catch (RuntimeException e) {
             session.close();
+            // The session with telemetry is a proxy, which wraps the driver's exceptions.
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof DriverException) {
+                    throw new StartFailure(config, cause).whileOpening();
+                }
+            }
             throw e;
         }
     }
