@@ -164,3 +164,41 @@ tests:
             exp_annotations:
               summary: A receiver does not take its events from a
               runbook: docs/integrating/events.md#when-a-receiver-is-away
+  - name: events that wait for more than an hour raise an alarm
+    interval: 1m
+    input_series:
+      - {series: 'culver_events_oldest_waiting_seconds{instance="a"}', values: '0+60x70'}
+      - {series: 'culver_events_oldest_waiting_seconds{instance="b"}', values: '0+60x50 0x20'}
+    alert_rule_test:
+      - {alertname: CulverReceiverBehind, eval_time: 60m, exp_alerts: []}
+      - alertname: CulverReceiverBehind
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: Events at a have waited for over an hour; they are lost after the retention
+              runbook: docs/integrating/events.md#when-a-receiver-is-away
+  - name: a missed backup raises one alarm for all nodes until the next backup, and none at all raises another
+    interval: 4m
+    input_series:
+      - {series: 'culver_last_backup_timestamp_seconds{job="culver", instance="a"}', values: '60x570 136000x30'}
+      - {series: 'culver_last_backup_timestamp_seconds{job="culver", instance="b"}', values: '60x600'}
+      - {series: 'culver_last_backup_timestamp_seconds{job="new", instance="c"}', values: '0x600'}
+    alert_rule_test:
+      - {alertname: CulverBackupOld, eval_time: 35h, exp_alerts: []}
+      - {alertname: CulverNoBackup, eval_time: 35h, exp_alerts: []}
+      - alertname: CulverBackupOld
+        eval_time: 37h
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: The last whole backup began more than 36 hours ago
+              runbook: docs/operating/backup.md#when-backups-are-missing
+      - alertname: CulverNoBackup
+        eval_time: 37h
+        exp_alerts:
+          - exp_labels: {severity: info, job: new}
+            exp_annotations:
+              summary: The store has never been backed up
+              runbook: docs/operating/backup.md#when-backups-are-missing
+      - {alertname: CulverBackupOld, eval_time: 39h, exp_alerts: []}

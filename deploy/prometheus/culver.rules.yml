@@ -232,6 +232,13 @@ groups:
         annotations:
           summary: "A receiver does not take its events from {{ $labels.instance }}"
           runbook: docs/integrating/events.md#when-a-receiver-is-away
+      - alert: CulverReceiverBehind
+        expr: >-
+          culver_events_oldest_waiting_seconds > 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "Events at {{ $labels.instance }} have waited for over an hour; they are lost after the retention"
+          runbook: docs/integrating/events.md#when-a-receiver-is-away
       - alert: CulverIndexCopiesDiscarded
         expr: >-
           increase(search_copies_discarded_total[1h]) > 0
@@ -247,3 +254,18 @@ groups:
         annotations:
           summary: "Expired data is not deleted"
           runbook: docs/operating/repair.md#expired-data-stays
+      - alert: CulverBackupOld
+        expr: >-
+          time() - max by (job) (culver_last_backup_timestamp_seconds > 0) > 36 * 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "The last whole backup began more than 36 hours ago"
+          runbook: docs/operating/backup.md#when-backups-are-missing
+      - alert: CulverNoBackup
+        expr: >-
+          max by (job) (culver_last_backup_timestamp_seconds) == 0
+        for: 36h
+        labels: {severity: info}
+        annotations:
+          summary: "The store has never been backed up"
+          runbook: docs/operating/backup.md#when-backups-are-missing

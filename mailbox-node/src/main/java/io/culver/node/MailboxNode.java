@@ -23,6 +23,7 @@ import io.culver.node.expiry.ExpiryTopic;
 import io.culver.node.file.FileTopic;
 import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.OperationsGrpcService;
+import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
 import io.culver.node.login.LoginTopic;
 import io.culver.node.mailbox.MailboxTopic;
@@ -79,6 +80,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(
                             ClusterTopic.COMMANDS,
                             it -> ClusterTopic.of(it.core, it.process, it.tasks, it.objects)),
+                    topic(Commands.none(), it -> LastBackupTopic.of(it.core)),
                     topic(Commands.none(), it -> SpamTopic.of(it.core, it.settings.spamFilter())),
                     topic(
                             Commands.none(),
