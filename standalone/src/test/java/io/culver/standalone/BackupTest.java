@@ -1,15 +1,21 @@
 package io.culver.standalone;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -58,6 +64,44 @@ class BackupTest {
                     "below /var/backups/culver", "backup", "--data=" + data, below.toString());
             Commands.refuses("this is for Cassandra", "backup", "--on=ssh {}", folder + "/today");
         }
+    }
+
+    @Test
+    void theTimeOfTheLastBackupIsAMetric() throws IOException {
+        Path data = folder.resolve("data");
+        int port;
+        try (var free = new ServerSocket(0)) {
+            port = free.getLocalPort();
+        }
+        Map<String, Object> keys =
+                Map.of("culver.management.enabled", true, "culver.management.port", port);
+        double before = (double) Instant.now().getEpochSecond();
+        try (CulverServer _ = Commands.serve(data, keys)) {
+            eventually(() -> lastBackup(port) == 0);
+            Commands.run(0, "backup", "--data=" + data, folder + "/today");
+        }
+        try (CulverServer _ = Commands.serve(data, keys)) {
+            eventually(() -> lastBackup(port) >= before);
+        }
+    }
+
+    private static double lastBackup(int port) throws IOException {
+        try (var in = URI.create("http://127.0.0.1:" + port + "/prometheus").toURL().openStream()) {
+            return Double.parseDouble(
+                    new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .replaceFirst(
+                                    "(?s).*\nculver_last_backup_timestamp_seconds\\S* (\\S+).*",
+                                    "$1"));
+        }
+    }
+
+    @Test
+    void refusesToKeepNoBackup() {
+        assertTrue(
+                Commands.output(2, "backup", "--shared", "--keep=0", folder.toString())
+                        .contains("at least 1"));
+        Commands.refuses(
+                "has no finished backup", "backup", "--shared", "--keep=1", folder.toString());
     }
 
     private void append(CulverServer server, AtomicInteger acknowledged) {

@@ -12,7 +12,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 
@@ -21,6 +23,9 @@ final class BackupFiles {
     /** Cassandra may write these again when it opens an SSTable, so they are not linked. */
     private static final Pattern REWRITTEN =
             Pattern.compile(".*-(Summary\\.db|Statistics\\.db|TOC\\.txt)");
+
+    /** Copies whose files are looked up at the same time: each may be a request to a bucket. */
+    private static final int LOOKUPS_AT_ONCE = 64;
 
     private final Plan plan;
     private final List<NodeCopy> nodes = new ArrayList<>();
@@ -47,16 +52,21 @@ final class BackupFiles {
 
     /** Fails unless every node has a copy of its own with all files. */
     Map<String, Manifest.Copy> checkPresence() throws IOException {
-        Map<String, Manifest.Copy> copies = new TreeMap<>();
+        Map<String, Manifest.Copy> copies = new ConcurrentSkipListMap<>();
+        Concurrently.run(
+                nodes.stream()
+                        .<Concurrently.Job>map(
+                                it -> () -> copies.put(it.node(), it.checkPresence()))
+                        .toList(),
+                LOOKUPS_AT_ONCE);
         Map<String, String> origins = new HashMap<>();
         for (NodeCopy node : nodes) {
-            Manifest.Copy copy = node.checkPresence();
+            Manifest.Copy copy = Objects.requireNonNull(copies.get(node.node()));
             String other = origins.put(copy.sha256(), node.node());
             if (other != null) {
                 throw new BackupException(
                         "the copies of %s and %s are of the same node", other, node.node());
             }
-            copies.put(node.node(), copy);
         }
         return copies;
     }
@@ -106,6 +116,10 @@ final class BackupFiles {
         return times.stream().sorted().toList();
     }
 
+    List<NodeCopy> nodes() {
+        return List.copyOf(nodes);
+    }
+
     void sync() throws IOException {
         for (NodeCopy node : nodes) {
             node.sync();
@@ -130,7 +144,7 @@ final class BackupFiles {
         for (List<Path> sstable : sstables) {
             number++;
             for (Path file : sstable) {
-                String name = String.valueOf(file.getFileName());
+                String name = NodeCopy.name(file);
                 Path link = directory.resolve(name.replaceFirst("-[^-]+-", "-" + number + "-"));
                 if (REWRITTEN.matcher(name).matches()) {
                     Files.copy(file, link);

@@ -5,10 +5,13 @@ import io.culver.file.PrivateFiles;
 import io.culver.mailbox.limits.BackupLimits;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.model.MailException;
 import io.culver.node.backup.DeletionsMeanwhile;
+import io.culver.node.lastbackup.LastBackup;
 import io.culver.node.objects.access.ParcelRecords;
 import io.culver.node.objects.domain.Installation;
 import io.culver.storage.BackupExpiry;
+import io.culver.storage.UnusableStoreException;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.storage.cassandra.ClusterSurvey.Member;
@@ -29,7 +32,7 @@ import java.util.stream.Collectors;
 
 /**
  * Takes a backup of a cluster while users work: snapshots of all nodes, table by table in the order
- * of the {@link Plan}, copied into one directory.
+ * of the {@link Plan}, copied into one directory or to {@link SharedStorage}.
  */
 public final class ClusterBackup {
     private static final String PLAN = "plan.json";
@@ -74,14 +77,7 @@ public final class ClusterBackup {
         Beginning beginning = begin();
         Plan plan = beginning.plan();
         try {
-            for (int step = 1; step <= Plan.STEPS; step++) {
-                int number = step;
-                progress.step("snapshots, step %d of %d".formatted(step, Plan.STEPS));
-                onAll(
-                        plan,
-                        SNAPSHOTS_AT_ONCE,
-                        node -> run("the snapshot", node, commands.snapshot(plan, node, number)));
-            }
+            snapshot(plan, commands);
             DeletionsMeanwhile deletions = afterSnapshots(beginning);
             checkRoom(plan, commands);
             copy(plan, commands);
@@ -91,6 +87,46 @@ public final class ClusterBackup {
             throw e;
         } finally {
             clear(plan, commands);
+        }
+    }
+
+    /**
+     * Takes a backup whose files the nodes copy and check. Its directory must be the storage's
+     * {@link SharedStorage#next}. Returns the same as {@link #take}.
+     */
+    public Instant takeShared(NodeCommands commands, SharedStorage storage) throws IOException {
+        Beginning beginning = begin();
+        Plan plan = beginning.plan();
+        var copy = new SharedCopy(plan, directory, commands, progress);
+        try {
+            storage.requireSameKeyspace(plan);
+            copy.begin();
+            DeletionsMeanwhile deletions;
+            try {
+                snapshot(plan, commands);
+                deletions = afterSnapshots(beginning);
+                copy.copy();
+            } finally {
+                clear(plan, commands);
+            }
+            progress.step("checking the lists");
+            var files = new BackupFiles(plan, directory);
+            Manifest manifest = Manifest.of(plan, files.checkPresence(), deletions);
+            files.checkDuration();
+            return declareWhole(manifest.shared());
+        } finally {
+            copy.end();
+        }
+    }
+
+    private void snapshot(Plan plan, NodeCommands commands) throws IOException {
+        for (int step = 1; step <= Plan.STEPS; step++) {
+            int number = step;
+            progress.step("snapshots, step %d of %d".formatted(step, Plan.STEPS));
+            onAll(
+                    plan,
+                    SNAPSHOTS_AT_ONCE,
+                    node -> run("the snapshot", node, commands.snapshot(plan, node, number)));
         }
     }
 
@@ -148,6 +184,13 @@ public final class ClusterBackup {
         Manifest manifest = Manifest.of(directory);
         BackupFiles.of(manifest, directory)
                 .checkContents(progress.counting("checked", manifest.octets()));
+        return manifest.plan().begun();
+    }
+
+    /** As {@link #check}, but the cluster's nodes read the files. */
+    public Instant checkOn(NodeCommands commands) throws IOException {
+        Manifest manifest = Manifest.of(directory);
+        ReadingNodes.of(config, commands, progress).check(BackupFiles.of(manifest, directory));
         return manifest.plan().begun();
     }
 
@@ -290,8 +333,19 @@ public final class ClusterBackup {
         files.checkDuration();
         files.checkContents(progress.counting("checked", manifest.octets()));
         files.sync();
+        return declareWhole(manifest);
+    }
+
+    private Instant declareWhole(Manifest manifest) throws IOException {
         manifest.writeTo(directory);
-        return plan.begun();
+        Instant begun = manifest.plan().begun();
+        try (Store store =
+                CassandraStore.open(config, OpenTelemetry.noop(), new SimpleMeterRegistry())) {
+            new LastBackup(begun).writeTo(store.accounts().registry());
+        } catch (UnusableStoreException | MailException e) {
+            progress.step("the metric will not show this backup: " + e.getMessage());
+        }
+        return begun;
     }
 
     private void clear(Plan plan, NodeCommands commands) throws IOException {
@@ -313,11 +367,11 @@ public final class ClusterBackup {
         var _ = Shell.run(what + " of node " + node.address(), line);
     }
 
-    private interface NodeJob {
+    interface NodeJob {
         void on(Member node) throws IOException, InterruptedException;
     }
 
-    private static void onAll(Plan plan, int atOnce, NodeJob job) throws IOException {
+    static void onAll(Plan plan, int atOnce, NodeJob job) throws IOException {
         Concurrently.run(
                 plan.nodes().stream().<Concurrently.Job>map(node -> () -> job.on(node)).toList(),
                 atOnce);

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -31,14 +32,14 @@ import java.util.stream.Gatherers;
  */
 public final class ClusterRestore {
     /** SSTables that one run of the loader opens: it keeps a summary of each in memory. */
-    private static final int SSTABLES_AT_ONCE = 500;
+    static final int SSTABLES_AT_ONCE = 500;
 
     private static final int LOADERS = 4;
 
     /** The loader lists its files after these words. It ends with 0 also if it cannot open some. */
-    private static final String STREAMING = "Streaming relevant part of";
+    private static final Pattern STREAMING = Pattern.compile(".*Streaming relevant part of.*");
 
-    private static final Pattern DATA_FILE = Pattern.compile("\\w+-\\d+-\\w+-Data\\.db");
+    private static final Pattern DATA_FILE = Pattern.compile("\\w+-\\w+-\\w+-Data\\.db");
 
     private final CassandraConfig config;
     private final Path directory;
@@ -72,15 +73,16 @@ public final class ClusterRestore {
      * Checks everything before it changes anything.
      *
      * @param cluster the name of the backup's cluster, if it is not that of this one
+     * @param remote absent if this machine reads the files, and not the nodes
      */
-    public Result run(Optional<String> cluster) throws IOException, InterruptedException {
+    public Result run(Optional<String> cluster, Optional<NodeCommands> remote)
+            throws IOException, InterruptedException {
         Manifest manifest = Manifest.of(directory);
         Plan plan = manifest.plan();
         BackupFiles files = BackupFiles.of(manifest, directory);
         checkCluster(manifest, cluster);
-        var _ = Shell.run("trying the loader, which --loader names,", loader + " --help");
-        progress.step("checking the backup");
-        files.checkContents(progress.counting("checked", manifest.octets()));
+        Optional<ReadingNodes> nodes = remote.map(it -> ReadingNodes.of(config, it, progress));
+        checkLoaderAndFiles(manifest, files, nodes);
         checkCluster(manifest, cluster); // that may have taken hours
 
         CassandraStore.Restoring target = CassandraStore.openToRestore(config, plan.id());
@@ -88,7 +90,11 @@ public final class ClusterRestore {
         try (Store store = target.store();
                 ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             keepTombstones(plan, true);
-            load(plan, files);
+            if (nodes.isPresent()) {
+                nodes.get().load(plan, files, config.keyspace(), loaderLine());
+            } else {
+                load(plan, files);
+            }
             keepTombstones(plan, false);
             progress.step("checking the logs of all accounts");
             new RestoredStore(
@@ -111,6 +117,20 @@ public final class ClusterRestore {
                         - count.damaged;
         return new Result(
                 plan.begun(), count.accounts, count.cut, count.damaged, Math.max(0, missing));
+    }
+
+    private void checkLoaderAndFiles(
+            Manifest manifest, BackupFiles files, Optional<ReadingNodes> nodes)
+            throws IOException, InterruptedException {
+        String trying = "trying the loader, which --loader names,";
+        if (nodes.isPresent()) {
+            nodes.get().tryOnAll(trying, loader + " --help");
+            nodes.get().check(files);
+        } else {
+            var _ = Shell.run(trying, loader + " --help");
+            progress.step("checking the backup");
+            files.checkContents(progress.counting("checked", manifest.octets()));
+        }
     }
 
     private void checkCluster(Manifest manifest, Optional<String> expected) {
@@ -181,34 +201,38 @@ public final class ClusterRestore {
     private void load(String what, List<List<Path>> sstables, Path place)
             throws IOException, InterruptedException {
         progress.step(what);
-        Map<String, Path> skipped = BackupFiles.link(sstables, place);
+        runLoader(what, loaderLine() + " " + Shell.quote(place), BackupFiles.link(sstables, place));
+        PrivateFiles.deleteDirectory(place);
+    }
+
+    private String loaderLine() {
         String hosts =
                 config.contactPoints().stream()
                         .map(InetSocketAddress::getHostString)
                         .collect(Collectors.joining(","));
+        return "%s --no-progress --nodes %s --port %d"
+                .formatted(loader, Shell.quote(hosts), config.contactPoints().getFirst().getPort());
+    }
+
+    /** Fails unless the loader lists the names of all these data files. */
+    static void runLoader(String what, String line, Map<String, Path> data)
+            throws IOException, InterruptedException {
+        Map<String, Path> skipped = new TreeMap<>(data);
         var _ =
                 Shell.run(
                         what,
-                        "%s --no-progress --nodes %s --port %d %s"
-                                .formatted(
-                                        loader,
-                                        Shell.quote(hosts),
-                                        config.contactPoints().getFirst().getPort(),
-                                        Shell.quote(place)),
-                        line -> {
-                            if (line.contains(STREAMING)) {
+                        line,
+                        STREAMING,
+                        list ->
                                 DATA_FILE
-                                        .matcher(line)
+                                        .matcher(list.group())
                                         .results()
-                                        .forEach(it -> skipped.remove(it.group()));
-                            }
-                        });
+                                        .forEach(it -> skipped.remove(it.group())));
         if (!skipped.isEmpty()) {
             throw new BackupException(
                     "%s failed: the loader has skipped %d SSTables, such as %s; use that of the Cassandra version that wrote them, and do not hide its output",
                     what, skipped.size(), skipped.values().iterator().next());
         }
-        PrivateFiles.deleteDirectory(place);
     }
 
     private final class Count implements RestoredStore.Listener {

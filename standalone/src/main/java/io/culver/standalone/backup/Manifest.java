@@ -25,7 +25,10 @@ record Manifest(
         Map<String, Copy> copies,
         List<UUID> deleted,
         List<StoredDeletion> undeleted) {
-    static final int FORMAT = 1;
+    /** The format of a backup that has its own files, which 0.3 can read. */
+    private static final int FORMAT = 1;
+
+    private static final int SHARED_FORMAT = 2;
     private static final String FILE = "backup.json";
 
     /**
@@ -45,6 +48,11 @@ record Manifest(
                 StoredDeletion.of(deletions.ended()));
     }
 
+    /** The same, of a backup in {@link SharedStorage}. */
+    Manifest shared() {
+        return new Manifest(SHARED_FORMAT, plan, copies, deleted, undeleted);
+    }
+
     DeletionsMeanwhile deletions() {
         return new DeletionsMeanwhile(
                 deleted.stream().map(AccountId::new).collect(Collectors.toSet()),
@@ -56,7 +64,12 @@ record Manifest(
     }
 
     static boolean isIn(Path backup) {
-        return Files.exists(backup.resolve(FILE));
+        // A storage that fails must not make a finished backup look like one that can be deleted.
+        return !Files.isRegularFile(backup) && !Files.notExists(backup.resolve(FILE));
+    }
+
+    static void deleteFrom(Path backup) throws IOException {
+        Files.deleteIfExists(backup.resolve(FILE));
     }
 
     void writeTo(Path backup) throws IOException {
@@ -70,7 +83,7 @@ record Manifest(
                     "%s is no finished backup of a cluster: it has no %s", backup, FILE);
         }
         Path file = backup.resolve(FILE);
-        if (JsonFiles.tree(file).path("format").asInt() > FORMAT) {
+        if (JsonFiles.tree(file).path("format").asInt() > SHARED_FORMAT) {
             throw newer(backup);
         }
         Manifest manifest = JsonFiles.read(file, Manifest.class);

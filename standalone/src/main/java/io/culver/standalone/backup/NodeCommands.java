@@ -1,21 +1,34 @@
 package io.culver.standalone.backup;
 
 import io.culver.storage.cassandra.ClusterSurvey.Member;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The lines of the shell by which this machine makes Cassandra's nodes take and send snapshots. */
 public final class NodeCommands {
     private static final String ADDRESS = "{}";
 
     /** Cassandra deletes snapshots after this time that an interrupted backup has left. */
-    private static final String LIFE = "7d";
+    static final Duration SNAPSHOT_LIFE = Duration.ofDays(7);
+
+    /** Nodes that use shared storage at the same time, by default: each takes a process here. */
+    public static final int AT_ONCE = 64;
+
+    private static final String FUNCTIONS = functions();
 
     private final String remote;
     private final String nodetool;
     private final String start;
+    private final int atOnce;
 
     /**
      * Checks the first command.
@@ -24,8 +37,12 @@ public final class NodeCommands {
      *     place of {@code {}}
      * @param nodetool the program on the nodes, with its options
      * @param start the directory in which Cassandra was started on the nodes; may be empty
+     * @param atOnce how many nodes use shared storage at the same time
      */
-    public NodeCommands(String remote, String nodetool, String start) {
+    public NodeCommands(String remote, String nodetool, String start, int atOnce) {
+        if (atOnce < 1) {
+            throw new BackupException("--nodes-at-once must be at least 1");
+        }
         if (!remote.contains(ADDRESS)) {
             throw new BackupException(
                     "--on needs {} for the address of the node, as in 'ssh root@{}'");
@@ -33,9 +50,22 @@ public final class NodeCommands {
         this.remote = remote;
         this.nodetool = nodetool;
         this.start = start;
+        this.atOnce = atOnce;
     }
 
-    private String on(Member node, String line) {
+    private static String functions() {
+        try (InputStream in = NodeCommands.class.getResourceAsStream("node.sh")) {
+            return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    int atOnce() {
+        return atOnce;
+    }
+
+    String on(Member node, String line) {
         return remote.replace(ADDRESS, node.address()) + " " + Shell.quote(line);
     }
 
@@ -46,8 +76,8 @@ public final class NodeCommands {
                         .collect(Collectors.joining(","));
         return on(
                 node,
-                "%s snapshot --ttl %s --tag %s --kt-list %s"
-                        .formatted(nodetool, LIFE, plan.tag(), tables));
+                "%s snapshot --ttl %sd --tag %s --kt-list %s"
+                        .formatted(nodetool, SNAPSHOT_LIFE.toDays(), plan.tag(), tables));
     }
 
     /** Prints the size of the node's snapshots in KiB, in a line for each of its directories. */
@@ -81,14 +111,46 @@ public final class NodeCommands {
         return lines;
     }
 
+    /** Calls a function of {@code node.sh}. */
+    String call(Member node, Object... words) {
+        return on(node, script(words));
+    }
+
+    private static String script(Object... words) {
+        return Stream.concat(
+                        Stream.of("sh", "-c", FUNCTIONS + "\"$@\"", "culver"), Stream.of(words))
+                .map(Shell::quote)
+                .collect(Collectors.joining(" "));
+    }
+
+    /** Prints the files of the snapshots. */
+    List<String> list(Plan plan, Member node) {
+        return inKeyspace(plan, node, script("list", plan.tag()));
+    }
+
+    /** Copies the files that a directory of the shared storage lacks. */
+    List<String> store(Plan plan, Member node, Path files) {
+        return inKeyspace(plan, node, script("copy", plan.tag(), files));
+    }
+
+    private List<String> inKeyspace(Plan plan, Member node, String line) {
+        return node.directories().stream()
+                .map(it -> on(node, enter(plan, it) + " && " + line))
+                .toList();
+    }
+
     private String find(Plan plan, String directory) {
+        return "%s && find . -path \"./*/snapshots/%s/*\" -type f"
+                .formatted(enter(plan, directory), plan.tag());
+    }
+
+    private String enter(Plan plan, String directory) {
         Path place = Path.of(start).resolve(directory).resolve(plan.keyspace());
         String otherwise =
                 place.isAbsolute()
                         ? ""
                         : " || { echo \"Cassandra has a relative data directory: give --node-directory\" >&2; false; }";
-        return "cd %s%s && find . -path \"./*/snapshots/%s/*\" -type f"
-                .formatted(Shell.quote(place), otherwise, plan.tag());
+        return "cd " + Shell.quote(place) + otherwise;
     }
 
     String clear(Plan plan, Member node) {

@@ -12,8 +12,10 @@ import java.security.MessageDigest;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -25,12 +27,15 @@ import java.util.zip.CRC32;
 
 /**
  * The copy of one node's snapshots: their directories as the node has them, and the list of their
- * files that {@code sha256sum} wrote there.
+ * files that {@code sha256sum} wrote there. In {@link SharedStorage} it is only the list.
  */
 final class NodeCopy {
     static final String SUMS = "SHA256SUMS";
     private static final Pattern SUM =
             Pattern.compile("(\\p{XDigit}{64}) [ *]\\./((?:\\w[\\w.-]*/){3}\\w[\\w.-]*)");
+    private static final Pattern SHARED_SUM =
+            Pattern.compile(
+                    "(\\p{XDigit}{64})  (\\.\\./\\.\\./files/[\\w-]+/([\\w-]+)/(\\w[\\w.-]*)@[\\w.-]+)");
     static final String DATA = "Data.db";
     private static final String TOC = "TOC.txt";
     private static final int BUFFER_OCTETS = 1 << 20;
@@ -41,6 +46,9 @@ final class NodeCopy {
 
     /** By the path below {@link #directory}. */
     private final NavigableMap<String, String> sums = new TreeMap<>();
+
+    /** Where the files are instead, if they are shared. */
+    private final Map<String, String> shared = new HashMap<>();
 
     /** Reads the list. */
     NodeCopy(Plan plan, Path backup, String node) throws IOException {
@@ -54,15 +62,34 @@ final class NodeCopy {
         for (String line :
                 Files.readAllLines(directory.resolve(SUMS), StandardCharsets.ISO_8859_1)) {
             Matcher sum = SUM.matcher(line);
-            if (!sum.matches()) {
+            if (sum.matches()) {
+                sums.put(sum.group(2), sum.group(1));
+            } else if (sum.usePattern(SHARED_SUM).matches()) {
+                String name =
+                        "%s/snapshots/%s/%s".formatted(sum.group(3), plan.tag(), sum.group(4));
+                sums.put(name, sum.group(1));
+                shared.put(name, sum.group(2));
+            } else {
                 throw new BackupException("%s is damaged", directory.resolve(SUMS));
             }
-            sums.put(sum.group(2), sum.group(1));
         }
     }
 
     String node() {
         return node;
+    }
+
+    Path directory() {
+        return directory.toAbsolutePath();
+    }
+
+    /** The name that a file had on its node. */
+    static String name(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("@.*", "");
+    }
+
+    private Path place(String name) {
+        return directory.resolve(shared.getOrDefault(name, name));
     }
 
     /** Fails unless every table has a snapshot with all its files. Reads only the small ones. */
@@ -77,9 +104,20 @@ final class NodeCopy {
         long octets = 0;
         for (var file : sums.entrySet()) {
             list.update((file + "\n").getBytes(StandardCharsets.UTF_8));
-            octets += Files.size(listed(file.getKey()));
+            octets += size(file.getKey());
         }
         return new Manifest.Copy(HexFormat.of().formatHex(list.digest()), octets);
+    }
+
+    /** The name of a shared file has its size. */
+    private long size(String name) throws IOException {
+        long size = Files.size(listed(name));
+        if (shared.containsKey(name) && !shared.get(name).contains("@" + size + "-")) {
+            throw new BackupException(
+                    "%s is damaged or incomplete: it has another size than on node %s",
+                    place(name), node);
+        }
+        return size;
     }
 
     /** An SSTable that Cassandra has streamed to the node has no table of its components. */
@@ -99,7 +137,7 @@ final class NodeCopy {
 
     private JsonNode snapshotManifest(String table) throws IOException {
         String snapshot = plan.snapshot(table);
-        if (Files.notExists(directory.resolve(snapshot))) {
+        if (shared.isEmpty() && Files.notExists(directory.resolve(snapshot))) {
             throw new BackupException(
                     "the backup lacks table %s of node %s: there is no %s",
                     table, node, directory.resolve(snapshot));
@@ -108,7 +146,7 @@ final class NodeCopy {
     }
 
     private Path listed(String name) {
-        Path file = directory.resolve(name);
+        Path file = place(name);
         if (Files.notExists(file)) {
             throw new BackupException("the backup lacks %s", file);
         }
@@ -183,7 +221,7 @@ final class NodeCopy {
                         Collectors.groupingBy(
                                 it -> it.substring(0, it.lastIndexOf('-')),
                                 TreeMap::new,
-                                Collectors.mapping(directory::resolve, Collectors.toList())))
+                                Collectors.mapping(this::place, Collectors.toList())))
                 .values();
     }
 }

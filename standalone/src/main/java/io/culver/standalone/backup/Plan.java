@@ -76,7 +76,11 @@ record Plan(
 
     /** The directory of a table's snapshot, below that of the keyspace or of a node's copy. */
     String snapshot(String table) {
-        return directory(table, Objects.requireNonNull(tables.get(table))) + "/snapshots/" + tag();
+        return directory(table) + "/snapshots/" + tag();
+    }
+
+    String directory(String table) {
+        return directory(table, Objects.requireNonNull(tables.get(table)));
     }
 
     /** The name that Cassandra gives the directory of a table. */

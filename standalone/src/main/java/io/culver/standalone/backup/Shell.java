@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Runs lines of the shell on this machine. */
@@ -16,6 +18,8 @@ final class Shell {
     private static final int REPORTED_LINES = 3;
 
     private static final int KEPT_LINES = 200;
+
+    private static final Pattern NO_LINE = Pattern.compile("(?!)");
 
     private Shell() {}
 
@@ -31,11 +35,11 @@ final class Shell {
      * @param what names the line if it fails; the line itself may have a password
      */
     static List<String> run(String what, String line) throws IOException, InterruptedException {
-        return run(what, line, _ -> {});
+        return run(what, line, NO_LINE, _ -> {});
     }
 
-    /** The same, and passes on each line that it prints. */
-    static List<String> run(String what, String line, Consumer<String> printed)
+    /** The same, but passes on the lines that match a pattern instead of returning them. */
+    static List<String> run(String what, String line, Pattern result, Consumer<MatchResult> results)
             throws IOException, InterruptedException {
         Process process = new ProcessBuilder("sh", "-c", line).redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
@@ -44,7 +48,11 @@ final class Shell {
             output.lines()
                     .filter(it -> !it.isBlank() && !it.startsWith("\t"))
                     .forEach(it -> {
-                        printed.accept(it);
+                        Matcher match = result.matcher(it);
+                        if (match.matches()) {
+                            results.accept(match);
+                            return;
+                        }
                         last.add(it.strip());
                         if (last.size() > KEPT_LINES) {
                             last.removeFirst();

@@ -5,6 +5,7 @@ import io.culver.model.MailException;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.backup.ClusterBackup;
 import io.culver.standalone.backup.NodeCommands;
+import io.culver.standalone.backup.SharedStorage;
 import io.culver.storage.BackupExpiry;
 import io.culver.storage.cassandra.CassandraConfig;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -56,46 +58,112 @@ public final class BackupCommand implements Callable<Integer> {
                     "Where Cassandra was started on the nodes, if its data directory is relative.")
     private String nodeDirectory = "";
 
-    /** What to do for a cluster; without any, the command prints a script. */
+    @Option(
+            names = "--on",
+            paramLabel = "COMMAND",
+            description =
+                    "How to run a line of the shell on a Cassandra node, with {} for its address, such as 'ssh root@{}'. Without it, the lines are printed.")
+    private @Nullable String remote;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "COUNT",
+            description =
+                    "With --shared: then deletes all backups but the newest COUNT. Without --on, only deletes.")
+    private @Nullable Integer kept;
+
+    @Option(
+            names = "--nodes-at-once",
+            paramLabel = "COUNT",
+            description =
+                    "How many nodes use the shared storage at the same time (default: ${DEFAULT-VALUE}).")
+    private int atOnce = NodeCommands.AT_ONCE;
+
+    /** What to do for a cluster, instead of a full copy. */
     private static final class Mode {
         @Option(
-                names = "--on",
-                paramLabel = "COMMAND",
+                names = "--shared",
                 description =
-                        "How to run a line of the shell on a Cassandra node, with {} for its address, such as 'ssh root@{}'. Without it, the lines are printed.")
-        private @Nullable String remote;
+                        "All nodes have mounted DIR. They add a backup to it, and copy only the files that it lacks.")
+        private boolean shares;
 
         @Option(names = "--finish", description = "Ends a backup whose printed lines have run.")
         private boolean finishes;
 
-        @Option(names = "--check", description = "Only checks that a cluster's backup is whole.")
+        @Option(
+                names = "--check",
+                description =
+                        "Only checks that a cluster's backup is whole. With --on, the nodes read it.")
         private boolean checks;
     }
 
     @Override
     public Integer call() throws IOException {
         PrintWriter out = spec.commandLine().getOut();
-        lines().forEach(out::println);
+        if (kept != null && (!mode.shares || kept < 1)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--keep needs --shared, and at least 1");
+        }
+        if (mode.finishes && remote != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--on and --finish are mutually exclusive");
+        }
+        if (mode.shares) {
+            share(out);
+        } else {
+            lines().forEach(out::println);
+        }
         out.flush();
         return 0;
+    }
+
+    private void share(PrintWriter out) throws IOException {
+        if (remote == null && kept == null) {
+            throw new ParameterException(spec.commandLine(), "--shared needs --on or --keep");
+        }
+        var progress = new BackupProgress(spec.commandLine().getErr());
+        var storage = new SharedStorage(directory, progress);
+        if (remote != null) {
+            Path backup = storage.next(Instant.now());
+            Instant begun =
+                    new ClusterBackup(cluster.require(), backup, progress)
+                            .takeShared(commands(remote), storage);
+            whole(backup, begun).forEach(out::println);
+            out.flush();
+        }
+        if (kept != null) {
+            storage.keep(kept, Instant.now());
+        }
+    }
+
+    private NodeCommands commands(String on) {
+        return new NodeCommands(on, nodetool, nodeDirectory, atOnce);
     }
 
     private List<String> lines() throws IOException {
         var progress = new BackupProgress(spec.commandLine().getErr());
         if (mode.checks) {
-            return whole(ClusterBackup.check(directory, progress));
+            return whole(
+                    directory,
+                    remote == null
+                            ? ClusterBackup.check(directory, progress)
+                            : new ClusterBackup(cluster.require(), directory, progress)
+                                    .checkOn(commands(remote)));
         }
         if (mode.finishes) {
-            return whole(new ClusterBackup(cluster.require(), directory, progress).finish());
+            return whole(
+                    directory, new ClusterBackup(cluster.require(), directory, progress).finish());
         }
-        if (mode.remote != null) {
-            var commands = new NodeCommands(mode.remote, nodetool, nodeDirectory);
-            return whole(new ClusterBackup(cluster.require(), directory, progress).take(commands));
+        if (remote != null) {
+            return whole(
+                    directory,
+                    new ClusterBackup(cluster.require(), directory, progress)
+                            .take(commands(remote)));
         }
         Optional<CassandraConfig> cassandra = cluster.find();
         if (cassandra.isPresent()) {
             return new ClusterBackup(cassandra.get(), directory, progress)
-                    .script(new NodeCommands("ssh {}", nodetool, nodeDirectory), finishing());
+                    .script(commands("ssh {}"), finishing());
         }
         Optional<Instant> until;
         try (AdministrationClient client = service.connect()) {
@@ -121,7 +189,7 @@ public final class BackupCommand implements Callable<Integer> {
         return words;
     }
 
-    private List<String> whole(Instant begun) throws IOException {
+    private static List<String> whole(Path directory, Instant begun) throws IOException {
         return with(
                 "%s is whole: it has %s".formatted(directory, BackupProgress.allBefore(begun)),
                 BackupExpiry.read(directory));

@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.standalone.backup.ClusterRestore;
+import io.culver.standalone.backup.NodeCommands;
 import io.culver.storage.BackupExpiry;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--loader",
             paramLabel = "COMMAND",
             description =
-                    "Cassandra's sstableloader on this machine, with its options for passwords and TLS (default: ${DEFAULT-VALUE}).")
+                    "Cassandra's sstableloader, with its options for passwords and TLS (default: ${DEFAULT-VALUE}).")
     private String loader = "sstableloader";
 
     @Option(
@@ -43,12 +44,28 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "The name of the backup's Cassandra cluster, if this one has another.")
     private @Nullable String origin;
 
+    @Option(
+            names = "--on",
+            paramLabel = "COMMAND",
+            description =
+                    "How to run a line of the shell on a Cassandra node, such as 'ssh root@{}'. The nodes then check and load DIR, which they have mounted.")
+    private @Nullable String remote;
+
+    @Option(
+            names = "--nodes-at-once",
+            paramLabel = "COUNT",
+            description =
+                    "How many nodes check or load at the same time (default: ${DEFAULT-VALUE}).")
+    private int atOnce = NodeCommands.AT_ONCE;
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         var progress = new BackupProgress(spec.commandLine().getErr());
+        Optional<NodeCommands> nodes =
+                Optional.ofNullable(remote).map(it -> new NodeCommands(it, "nodetool", "", atOnce));
         ClusterRestore.Result result =
                 new ClusterRestore(cluster.require(), directory, loader, progress)
-                        .run(Optional.ofNullable(origin));
+                        .run(Optional.ofNullable(origin), nodes);
         PrintWriter out = spec.commandLine().getOut();
         out.println(
                 "accounts restored with %s: %d"

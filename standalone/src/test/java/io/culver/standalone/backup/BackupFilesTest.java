@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.file.PrivateFiles;
 import io.culver.node.backup.DeletionsMeanwhile;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -108,13 +110,15 @@ class BackupFilesTest {
         return place;
     }
 
+    private NodeCommands commands() {
+        return new NodeCommands("NODE={} sh -c", "nodetool", folder.toString(), 2);
+    }
+
     private BackupFiles copy() throws IOException, InterruptedException {
         PrivateFiles.deleteDirectory(backup());
         for (Member node : plan.nodes()) {
             Files.createDirectories(backup().resolve(node.address()));
-            for (String line :
-                    new NodeCommands("NODE={} sh -c", "nodetool", folder.toString())
-                            .copy(plan, node, backup())) {
+            for (String line : commands().copy(plan, node, backup())) {
                 var _ = Shell.run("the copy", line);
             }
         }
@@ -222,7 +226,7 @@ class BackupFilesTest {
         String json = Files.readString(file);
         Files.writeString(file, json.replace("[ 1, 1001 ]", "[ 1, 1001, 1999 ]"));
         assertRefused("newer version");
-        Files.writeString(file, "{\"format\": 2}");
+        Files.writeString(file, "{\"format\": 3}");
         assertRefused("newer version");
         Files.writeString(file, json.substring(0, json.length() / 2));
         assertRefused("backup.json is damaged");
@@ -250,9 +254,165 @@ class BackupFilesTest {
     @Test
     void aRelativeDataDirectoryNamesTheOption() {
         String line =
-                new NodeCommands("NODE={} sh -c", "nodetool", "")
+                new NodeCommands("NODE={} sh -c", "nodetool", "", 1)
                         .copy(plan, plan.nodes().getFirst(), folder)
                         .getFirst();
         assertRefused("give --node-directory", () -> Shell.run("the copy", line));
+    }
+
+    private SharedStorage storage() {
+        return new SharedStorage(backup(), SILENT);
+    }
+
+    private static Instant day(int day) {
+        return BEGUN.plus(Duration.ofDays(day));
+    }
+
+    private SharedCopy copyTo(Path place) {
+        return new SharedCopy(plan, place, commands(), SILENT);
+    }
+
+    private Path begin(int day) throws IOException {
+        Path place = storage().next(day(day));
+        for (Member node : plan.nodes()) {
+            Files.createDirectories(place.resolve(node.address()));
+        }
+        copyTo(place).begin();
+        return place;
+    }
+
+    private Path share(int day) throws IOException {
+        Path place = begin(day);
+        try {
+            copyTo(place).copy();
+            Manifest.of(
+                            plan,
+                            new BackupFiles(plan, place).checkPresence(),
+                            new DeletionsMeanwhile(Set.of(), List.of()))
+                    .shared()
+                    .writeTo(place);
+        } finally {
+            copyTo(place).end();
+        }
+        return place;
+    }
+
+    /** Gives the first node's SSTable of logins another content, under the same name and time. */
+    private Path rewrite(String content) throws IOException {
+        Path file = folder.resolve("one/culver/" + plan.snapshot("login")).resolve(DATA);
+        var crc = new CRC32();
+        crc.update(content.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(file.resolveSibling("nb-7-big-Digest.crc32"), "" + crc.getValue());
+        FileTime time = Files.getLastModifiedTime(file);
+        return Files.setLastModifiedTime(Files.writeString(file, content), time);
+    }
+
+    private Path logins(Path place) throws IOException {
+        return new BackupFiles(plan, place)
+                .sstables("login").getFirst().stream()
+                        .filter(it -> NodeCopy.name(it).equals(DATA))
+                        .findFirst()
+                        .orElseThrow()
+                        .normalize();
+    }
+
+    private void checkOnNodes(Path place) throws IOException {
+        new ReadingNodes(plan.nodes(), commands(), SILENT)
+                .check(BackupFiles.of(Manifest.of(place), place));
+    }
+
+    @Test
+    void aNameThatRepeatsWithOtherContentIsCopiedAgain() throws Exception {
+        Path first = share(1);
+        assertEquals(logins(first), logins(share(2)));
+        rewrite("eno");
+        assertEquals("eno", Files.readString(logins(share(3))));
+        assertEquals("one", Files.readString(logins(first)));
+        assertEquals(BEGUN, ClusterBackup.check(first, SILENT));
+        assertRefused("set the clock", () -> share(0));
+    }
+
+    @Test
+    void aSharedFileThatIsLostIsNamedAndCopiedAgain() throws Exception {
+        Path first = share(1);
+        Path second = share(2);
+        Path file = logins(first);
+        Files.writeString(file, "owe");
+        assertRefused("damaged, such as " + file, () -> checkOnNodes(second));
+        Files.delete(file);
+        assertRefused(DATA, () -> checkOnNodes(first));
+        assertRefused("the backup lacks", () -> storage().keep(1, day(2)));
+        checkOnNodes(share(3));
+        Files.writeString(file, "on");
+        assertRefused("another size", () -> checkOnNodes(second));
+        share(4);
+        checkOnNodes(first);
+    }
+
+    @Test
+    void aNodeRefusesItsDamagedFileAndTheNextBackupCopiesOnlyTheRest() throws Exception {
+        Files.writeString(rewrite("one"), "owe");
+        assertRefused("does not match its Digest.crc32", () -> share(1));
+        Path other =
+                new NodeCopy(plan, backup().resolve("2026-12-02T020000Z"), "10.0.0.2")
+                        .sstables("login")
+                        .iterator()
+                        .next()
+                        .getFirst();
+        Files.setLastModifiedTime(other, FileTime.from(BEGUN));
+        Files.writeString(rewrite("x".repeat(2_000_000)), "y".repeat(2_000_000));
+        assertRefused("does not match its Digest.crc32", () -> share(2));
+        rewrite("x".repeat(2_000_000));
+        checkOnNodes(share(3));
+        assertEquals(BEGUN, Files.getLastModifiedTime(other).toInstant());
+    }
+
+    @Test
+    void deletingSparesNewerAndUnfinishedBackups() throws Exception {
+        Path first = share(1);
+        Path old = logins(first);
+        rewrite("killed");
+        Path unfinished = begin(2);
+        copyTo(unfinished).copy();
+        Path wanted = logins(unfinished);
+        rewrite("new");
+        Path newest = share(3);
+        Path beginning = begin(4);
+        storage().keep(1, day(4));
+        assertFalse(Files.exists(first));
+        assertTrue(Files.exists(old));
+        copyTo(beginning).copy();
+        storage().keep(1, day(4));
+        assertFalse(Files.exists(old));
+        new BackupFiles(plan, unfinished).checkContents(_ -> {});
+        storage().keep(1, day(10));
+        assertFalse(Files.exists(unfinished) || Files.exists(wanted));
+        checkOnNodes(newest);
+    }
+
+    @Test
+    void aFullStorageIsNamedAndHarmsNoBackup() throws Exception {
+        String place = Shell.quote(Files.createDirectory(backup()));
+        assumeTrue(
+                Shell.run("mount", "mount -t tmpfs -o size=2m none " + place + " || echo no")
+                        .isEmpty());
+        try {
+            Path first = share(1);
+            rewrite("x".repeat(2_000_000));
+            assertRefused("No space left on device", () -> share(2));
+            assertFalse(Manifest.isIn(backup().resolve("2026-12-03T020000Z")));
+            storage().keep(1, day(2));
+            checkOnNodes(first);
+            var _ = Shell.run("mount", "mount -o remount,size=4m " + place);
+            checkOnNodes(share(3));
+        } finally {
+            var _ = Shell.run("umount", "umount " + place);
+        }
+    }
+
+    @Test
+    void aNodeThatChecksNothingDoesNotPass() throws Exception {
+        var nodes = new ReadingNodes(plan.nodes(), new NodeCommands("true {}", "", "", 2), SILENT);
+        assertRefused("has not reported all files", () -> nodes.check(copy()));
     }
 }

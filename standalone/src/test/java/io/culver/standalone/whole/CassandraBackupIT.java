@@ -7,9 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
+import io.culver.node.lastbackup.LastBackup;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.config.ConfigFile;
+import io.culver.standalone.server.Stores;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CassandraProcess;
@@ -19,18 +24,25 @@ import io.culver.testkit.cassandra.OperatorPrograms;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two
  * accounts have their mail in a bucket.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 5)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 9)
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
     private static final List<String> MAILBOXES = List.of("INBOX", "Archive");
@@ -61,14 +73,8 @@ class CassandraBackupIT {
 
     @Test
     void oneAccountAndAllMailAreRestored() throws Exception {
-        String launcher =
-                "#!/bin/sh\nexec %s \"$@\"\n"
-                        .formatted(
-                                CulverProcess.command(List.of("-Xmx256m")).stream()
-                                        .map(it -> "'" + it + "'")
-                                        .collect(Collectors.joining(" ")));
-        OperatorPrograms.script(folder.resolve("culver"), launcher);
-        OperatorPrograms.script(programs().bin().resolve("culver"), launcher);
+        launcher(folder.resolve("culver"));
+        launcher(programs().bin().resolve("culver"));
         var _ = programs().install();
         List<CassandraProcess> old = CassandraNode.ring(2, _ -> NODE);
         List<String> mail;
@@ -93,6 +99,110 @@ class CassandraBackupIT {
             restoreAll(next, mail);
         }
         run(documented("--check"));
+    }
+
+    @Test
+    void nodesCopyOnlyNewFilesAndLoadThemAgain() throws Exception {
+        launcher(folder.resolve("culver"));
+        List<CassandraProcess> nodes = CassandraNode.ring(2, _ -> NODE);
+        try {
+            programs().reach(nodes);
+            programs().loadInto(nodes.getFirst());
+            var culver = new Culver("culver.yml", nodes.getFirst());
+            var restored = new Culver("new.yml", nodes.getFirst());
+            run(
+                    "sed -i /objects/d culver.yml new.yml; echo '  cassandra.keyspace: restored' >> new.yml");
+            List<String> mail;
+            String name;
+            try (CulverProcess _ = culver.start()) {
+                for (CassandraProcess node : nodes) {
+                    run("ssh %s 'nodetool disableautocompaction'".formatted(node.address()));
+                }
+                name = takeTwoSharedBackups(culver);
+                mail = culver.mail();
+            }
+            String example = "2026-12-28T020004Z";
+            run(documented("--check --config").replace(example, name));
+            String said = run(documented("new.yml --on").replace(example, name));
+            nodes.forEach(it ->
+                    assertTrue(
+                            said.matches(
+                                    "(?s).*loading \\w+ of \\S+ on node " + it.address() + "\n.*"),
+                            said));
+            try (CulverProcess _ = restored.start()) {
+                run(documented("account verify --all --content", "data/store"));
+                assertEquals(withoutValidity(mail), withoutValidity(restored.mail()));
+            }
+            refuses(
+                    "another cluster or keyspace",
+                    documented("--shared").replace("culver.yml", "new.yml"));
+        } finally {
+            nodes.forEach(CassandraNode::close);
+        }
+    }
+
+    /** Returns the name of the second, for which the first was deleted. */
+    private String takeTwoSharedBackups(Culver culver) throws IOException, InterruptedException {
+        String take = documented("--shared");
+        String copied = "have copied (\\d+) of";
+        culver.fill();
+        culver.appendRandom(100);
+        launcher(
+                folder.resolve("watched"),
+                "-XX:StartFlightRecording:filename=reads.jfr,settings=none,+jdk.FileRead#enabled=true");
+        OperatorPrograms.script(
+                programs().bin().resolve("tapped"),
+                "#!/bin/sh\nssh \"$@\" 2>&1 | tee -a received\n");
+        long first =
+                Long.parseLong(
+                        find(
+                                copied,
+                                run(
+                                        take.replace("./culver", "./watched")
+                                                .replace("'ssh", "'tapped"))));
+        List<String> read =
+                RecordingFile.readAllEvents(folder.resolve("reads.jfr")).stream()
+                        .map(it -> String.valueOf(it.getString("path")))
+                        .toList();
+        assertTrue(read.stream().anyMatch(it -> it.contains("manifest.json@")));
+        assertEquals(List.of(), read.stream().filter(it -> it.contains(".db")).toList());
+        long received = Files.size(folder.resolve("received"));
+        culver.appendRandom(1);
+        String said = run(take.replace("--keep 7", "--keep 1"));
+        long second = Long.parseLong(find(copied, said));
+        System.out.printf(
+                Locale.ROOT,
+                "copied %d octets, then %d; the command received %d%n",
+                first,
+                second,
+                received);
+        assertTrue(second < first / 10 && received < first / 50);
+        assertFalse(Files.exists(Path.of(find("deleted (/\\S+)", said))));
+        try (Store store =
+                CassandraStore.open(
+                        Stores.cassandra(ConfigFile.read(culver.config)).orElseThrow(),
+                        OpenTelemetry.noop(),
+                        new SimpleMeterRegistry())) {
+            assertEquals(
+                    Instant.parse(find("before (\\S+)", said)).getEpochSecond(),
+                    LastBackup.of(store.accounts().registry())
+                            .orElseThrow()
+                            .begun()
+                            .getEpochSecond());
+        }
+        return find("([^/]+) is whole", said);
+    }
+
+    private static String find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().findFirst().orElseThrow().group(1);
+    }
+
+    private static void launcher(Path file, String... options) throws IOException {
+        List<String> all = Stream.concat(Stream.of("-Xmx256m"), Stream.of(options)).toList();
+        OperatorPrograms.script(
+                file,
+                CulverProcess.command(all).stream()
+                        .collect(Collectors.joining("' '", "#!/bin/sh\nexec '", "' \"$@\"\n")));
     }
 
     private OperatorPrograms programs() {
@@ -165,6 +275,7 @@ class CassandraBackupIT {
                 "#!/bin/sh\n[ $1 = --help ] || { echo no space; exit 1; }\n");
         refuses("failed: no space", restore + " --loader failing");
         refuses("A backup is being restored", "./culver serve --config new.yml");
+        refuses("the loader has skipped", restore + " " + TAKE + " --loader true");
         refuses("has parts of another backup", restore.replace("today", "by-hand"));
         OperatorPrograms.script(programs().bin().resolve("silent"), "#!/bin/sh\n");
         refuses("the loader has skipped", restore + " --loader silent");
@@ -309,8 +420,25 @@ class CassandraBackupIT {
             }
         }
 
+        /** Appends messages that Cassandra cannot compress away. */
+        void appendRandom(int count) {
+            var random = new Random(count);
+            byte[] body = new byte[150_000];
+            for (int i = 0; i < count; i++) {
+                random.nextBytes(body);
+                append(
+                        LOGINS.get(i % LOGINS.size()),
+                        "INBOX",
+                        Base64.getMimeEncoder().encodeToString(body));
+            }
+        }
+
         void append(String login, String mailbox, int size) {
-            String message = "Subject: to %s\r\n\r\n%s\r\n".formatted(login, "x".repeat(size));
+            append(login, mailbox, "x".repeat(size));
+        }
+
+        private void append(String login, String mailbox, String body) {
+            String message = "Subject: to %s\r\n\r\n%s\r\n".formatted(login, body);
             try (ImapClient client = logIn(login)) {
                 client.append(mailbox, message.getBytes(StandardCharsets.US_ASCII)).orThrow();
             }

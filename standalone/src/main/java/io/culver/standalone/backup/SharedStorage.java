@@ -1,0 +1,174 @@
+package io.culver.standalone.backup;
+
+import io.culver.file.PrivateFiles;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A directory that all nodes have mounted. Each backup in it is a directory of lists, named by its
+ * time. The lists refer to {@code files}, which the backups share. ADR 0073
+ */
+public final class SharedStorage {
+    static final String FILES = "files";
+
+    /** A backup has this file while its command runs, and after the command was killed. */
+    static final String RUNNING = "RUNNING";
+
+    /** The files that an unfinished backup needs. Written before the first is copied. */
+    static final String WANTED = "WANTED";
+
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HHmmss'Z'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
+    private static final Pattern BACKUP = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT\\d{6}Z");
+
+    /** The id of a node, a table, and a file with its version. */
+    private static final Pattern STORED =
+            Pattern.compile("([\\w-]{36}/[\\w-]+/[\\w.-]+@[\\w.-]+?)(?:\\.sha256)?$");
+
+    /** Each deletion may be a request to a bucket. */
+    private static final int DELETIONS_AT_ONCE = 32;
+
+    private final Path directory;
+    private final Progress progress;
+
+    public SharedStorage(Path directory, Progress progress) {
+        this.directory = directory.toAbsolutePath();
+        this.progress = progress;
+    }
+
+    /** The directory for a backup that begins now. */
+    public Path next(Instant now) throws IOException {
+        Path next = named(now);
+        for (Path other : backups()) {
+            if (other.compareTo(next) >= 0) { // the new one would be deleted as the older
+                throw new BackupException(
+                        "the clock shows %s, and %s is not older: set the clock", now, other);
+            }
+        }
+        return next;
+    }
+
+    private Path named(Instant time) {
+        return directory.resolve(TIME.format(time));
+    }
+
+    /** Finished or not, the newest first. */
+    private List<Path> backups() throws IOException {
+        if (Files.notExists(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> all = Files.list(directory)) {
+            return all.filter(it -> BACKUP.matcher(String.valueOf(it.getFileName())).matches())
+                    .sorted(Comparator.reverseOrder())
+                    .toList();
+        }
+    }
+
+    /** The backups of another keyspace, which may be empty, must not displace the existing ones. */
+    void requireSameKeyspace(Plan plan) throws IOException {
+        Optional<Path> last = backups().stream().filter(Manifest::isIn).findFirst();
+        if (last.isPresent()) {
+            Plan other = Manifest.of(last.get()).plan();
+            if (!other.cluster().equals(plan.cluster())
+                    || Collections.disjoint(other.tables().values(), plan.tables().values())) {
+                throw new BackupException(
+                        "%s has backups of another cluster or keyspace: give a new directory",
+                        directory);
+            }
+        }
+    }
+
+    /**
+     * Deletes all finished backups but the newest {@code count}, unfinished ones that are of no
+     * more use, and then the files that no backup needs. Can be repeated, and can run beside a
+     * backup.
+     */
+    public void keep(int count, Instant now) throws IOException {
+        List<Path> all = backups();
+        Path newest =
+                all.stream()
+                        .filter(Manifest::isIn)
+                        .findFirst()
+                        .orElseThrow(
+                                () -> new BackupException("%s has no finished backup", directory));
+        var _ = BackupFiles.of(Manifest.of(newest), newest); // or an older one is needed
+        Path expired = named(now.minus(NodeCommands.SNAPSHOT_LIFE));
+        int finished = 0;
+        for (Path backup : all) {
+            boolean mayRun = Files.exists(backup.resolve(RUNNING)) && backup.compareTo(expired) > 0;
+            boolean isKept =
+                    Manifest.isIn(backup)
+                            ? ++finished <= count
+                            : mayRun || backup.equals(all.getFirst());
+            if (!isKept) {
+                Manifest.deleteFrom(backup);
+                PrivateFiles.deleteDirectory(backup);
+                progress.step("deleted " + backup);
+            }
+        }
+        deleteUnusedFiles();
+    }
+
+    /** Lists the files before the backups, so that it finds the backup that has written a file. */
+    private void deleteUnusedFiles() throws IOException {
+        Path files = directory.resolve(FILES);
+        Set<String> unused = new HashSet<>();
+        try (Stream<Path> all = Files.walk(files, 3)) {
+            all.forEach(it -> stored(it.toString()).ifPresent(unused::add));
+        }
+        for (Path backup : backups()) {
+            boolean mayRun = Files.exists(backup.resolve(RUNNING));
+            boolean hasList = spare(backup.resolve(WANTED), unused);
+            if (Manifest.isIn(backup)) {
+                for (String node : Manifest.of(backup).copies().keySet()) {
+                    var _ = spare(backup.resolve(node).resolve(NodeCopy.SUMS), unused);
+                }
+            } else if (mayRun && !hasList) {
+                progress.step(
+                        "unused files stay, as %s is just beginning; delete it if its command was killed"
+                                .formatted(backup));
+                return;
+            }
+        }
+        List<Concurrently.Job> jobs = new ArrayList<>();
+        for (String name : unused) {
+            jobs.add(() -> {
+                Files.deleteIfExists(files.resolve(name + ".sha256"));
+                Files.deleteIfExists(files.resolve(name));
+            });
+        }
+        Concurrently.run(jobs, DELETIONS_AT_ONCE);
+        progress.step("deleted %d files that no backup needs".formatted(unused.size()));
+    }
+
+    /** Removes the files of a list from the set. Returns whether the list exists. */
+    private static boolean spare(Path list, Set<String> unused) throws IOException {
+        try (Stream<String> lines = Files.lines(list, StandardCharsets.ISO_8859_1)) {
+            lines.forEach(it -> stored(it).ifPresent(unused::remove));
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
+    }
+
+    private static Optional<String> stored(String path) {
+        return STORED.matcher(path).results().map(it -> it.group(1)).findFirst();
+    }
+}
