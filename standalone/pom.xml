@@ -392,6 +392,16 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-batch</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-model-rbac</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>com.deque.html.axe-core</groupId>
           <artifactId>playwright</artifactId>
           <scope>test</scope>

@@ -13,6 +13,7 @@ resources:
 
 # README.md says what each of these needs.
 components:
+  # - ../../components/backup
   # - ../../components/bucket
   # - ../../components/imports
   # - ../../components/ingress

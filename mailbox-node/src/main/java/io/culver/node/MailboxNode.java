@@ -14,6 +14,8 @@ import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
 import io.culver.node.backup.BackupTopic;
+import io.culver.node.backup.Renewals;
+import io.culver.node.backup.StoreStart;
 import io.culver.node.cluster.ClusterTopic;
 import io.culver.node.dialogue.DialogueTopic;
 import io.culver.node.domain.DomainTopic;
@@ -37,6 +39,7 @@ import io.culver.node.spam.SpamTopic;
 import io.culver.node.task.TaskTopic;
 import io.culver.node.transfer.TransferTopic;
 import io.culver.node.upkeep.UpkeepTopic;
+import io.culver.node.walk.WalkTopic;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.ArrayList;
@@ -56,6 +59,7 @@ public final class MailboxNode implements AutoCloseable {
     static final List<Listed<?>> TOPICS =
             List.of(
                     topic(Commands.none(), it -> it.backups),
+                    topic(Commands.none(), it -> it.walks),
                     topic(ObjectsTopic.COMMANDS, it -> it.objects),
                     topic(EventTopic.COMMANDS, it -> it.events),
                     topic(AccessTopic.COMMANDS, it -> it.access),
@@ -69,13 +73,18 @@ public final class MailboxNode implements AutoCloseable {
                     topic(
                             DomainTopic.COMMANDS,
                             it -> DomainTopic.of(it.core, it.access, it.events.receivers())),
-                    topic(GroupTopic.COMMANDS, it -> new GroupTopic(it.access.access())),
+                    topic(GroupTopic.COMMANDS, it -> GroupTopic.of(it.core, it.access.access())),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
                     topic(SieveTopic.COMMANDS, MailboxNode::newSieveTopic),
                     topic(
                             UpkeepTopic.COMMANDS,
-                            it -> UpkeepTopic.of(it.core, it.process.search(), it.listing)),
+                            it ->
+                                    UpkeepTopic.of(
+                                            it.core,
+                                            it.process.search(),
+                                            it.listing,
+                                            it.walks.accounts())),
                     topic(DialogueTopic.COMMANDS, it -> new DialogueTopic(it.core.dialogues())),
                     topic(
                             ClusterTopic.COMMANDS,
@@ -100,6 +109,7 @@ public final class MailboxNode implements AutoCloseable {
     private final MailboxService core;
     private final OperationDispatcher dispatcher;
     private final BackupTopic backups;
+    private final WalkTopic walks;
     private final ObjectsTopic objects;
     private final EventTopic events;
     private final AccessTopic access;
@@ -112,14 +122,18 @@ public final class MailboxNode implements AutoCloseable {
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
-    /** Creates the topics around a core without buckets, which is closed with the node. */
+    /**
+     * Creates the topics around a core, which is closed with the node. Its store has no buckets,
+     * and was not restored.
+     */
     public MailboxNode(MailboxService core, NodeSettings settings, Surroundings process) {
-        this(core, Optional.empty(), settings, process);
+        this(core, Optional.empty(), Optional.empty(), settings, process);
     }
 
     private MailboxNode(
             MailboxService core,
             Optional<ObjectStorage> buckets,
+            Optional<Renewals> renewals,
             NodeSettings settings,
             Surroundings process) {
         this.core = core;
@@ -132,9 +146,10 @@ public final class MailboxNode implements AutoCloseable {
                         core.node().peers());
         var consent = new SupportConsent(core.mail().owners(), core.node().clock());
 
-        backups = BackupTopic.of(core, buckets);
-        objects = ObjectsTopic.of(core, buckets);
-        events = EventTopic.of(core, settings.outside());
+        walks = WalkTopic.of(core, process.mailbox());
+        backups = BackupTopic.of(core, buckets, renewals, walks.accounts());
+        objects = ObjectsTopic.of(core, buckets, walks.accounts().jobs());
+        events = EventTopic.of(core, settings.outside(), walks.accounts());
         access =
                 AccessTopic.of(
                         core,
@@ -148,7 +163,12 @@ public final class MailboxNode implements AutoCloseable {
         listing = ListingTopic.of(core, access);
         transfers =
                 TransferTopic.of(
-                        core, files.files(), process, settings.outside(), settings.sieve());
+                        core,
+                        files.files(),
+                        process,
+                        settings.outside(),
+                        settings.sieve(),
+                        walks.accounts());
         TOPICS.forEach(it -> it.addTo(this));
     }
 
@@ -169,10 +189,16 @@ public final class MailboxNode implements AutoCloseable {
             IdentitySources identities,
             NodeEnvironment node,
             Surroundings process) {
-        Optional<ObjectStorage> buckets = ObjectsTopic.open(objects, store, node);
-        var core = new MailboxService(config, store, buckets, search, identities, node);
+        if (objects.isEmpty()) {
+            ObjectStorage.requireNoneNeeded(store, node.random());
+        }
+        Optional<Renewals> renewals =
+                new StoreStart(store, node.threads().calls(), node.clock(), node.random()).run();
+        Store guarded = renewals.map(Renewals::guarded).orElse(store);
+        Optional<ObjectStorage> buckets = ObjectsTopic.open(objects, guarded, node);
+        var core = new MailboxService(config, guarded, buckets, search, identities, node);
         try {
-            return new MailboxNode(core, buckets, settings, process);
+            return new MailboxNode(core, buckets, renewals, settings, process);
         } catch (RuntimeException e) {
             core.close();
             throw e;
@@ -185,7 +211,13 @@ public final class MailboxNode implements AutoCloseable {
     }
 
     private AccountTopic newAccountTopic() {
-        return AccountTopic.of(core, access, expiry.expiry(), transfers, settings.passwordRules());
+        return AccountTopic.of(
+                core,
+                access,
+                expiry.expiry(),
+                transfers,
+                settings.passwordRules(),
+                walks.accounts());
     }
 
     private SieveTopic newSieveTopic() {
@@ -224,6 +256,8 @@ public final class MailboxNode implements AutoCloseable {
     public List<ServerServiceDefinition> services() {
         var all = new ArrayList<>(core.services());
         all.add(core.serving(operations().forFrontEnds()));
+        topics.forEach(topic ->
+                topic.nodeServices().forEach(it -> all.add(core.serving(it.bindService()))));
         return all;
     }
 

@@ -1,11 +1,10 @@
 package io.culver.mailbox;
 
-import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -30,12 +29,10 @@ public final class CoreHooks {
         sweepers.add(sweeper);
     }
 
-    Consumer<Bookmark> beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
-        Consumer<Bookmark> afterwards = _ -> {};
-        for (LogReceiver it : receivers) {
-            afterwards = afterwards.andThen(it.beforeCommit(account, entries));
-        }
-        return afterwards;
+    LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {
+        List<LogReceiver.Ended> all = new ArrayList<>(receivers.size());
+        receivers.forEach(it -> all.add(it.beforeCommit(account, entries)));
+        return (base, isAppended) -> all.forEach(it -> it.accept(base, isAppended));
     }
 
     void resume(AccountId account, int receiver) {

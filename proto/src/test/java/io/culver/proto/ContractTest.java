@@ -20,6 +20,7 @@ import io.culver.proto.mailbox.v1.ListSessionsRequest;
 import io.culver.proto.mailbox.v1.NodeWeight;
 import io.culver.proto.mailbox.v1.PastLogins;
 import io.culver.proto.mailbox.v1.RememberRequest;
+import io.culver.proto.mailbox.v1.RunJobRequest;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
 import io.culver.proto.mailbox.v1.UidlsRequest;
@@ -60,6 +61,7 @@ class ContractTest {
                     AccountParts.getDescriptor().getFile(),
                     BeginAttemptRequest.getDescriptor().getFile(),
                     SinceRequest.getDescriptor().getFile(),
+                    RunJobRequest.getDescriptor().getFile(),
                     AuthenticateRequest.getDescriptor().getFile(),
                     GrantClaims.getDescriptor().getFile(),
                     AddToGroupRequest.getDescriptor().getFile(),

@@ -99,7 +99,8 @@ class ManifestsTest {
     private void assertKnownKeys(List<KubernetesResource> resources) throws IOException {
         Map<String, Object> file = new HashMap<>();
         for (KubernetesResource resource : resources) {
-            if (resource instanceof ConfigMap configuration) {
+            if (resource instanceof ConfigMap configuration
+                    && !configuration.getData().containsKey("on-node")) {
                 Path copy = folder.resolve("culver.yml");
                 Files.writeString(copy, configuration.getData().get("culver.yml"));
                 file.putAll(ConfigFile.read(copy));

@@ -27,12 +27,16 @@ import java.util.Random;
 import java.util.Set;
 
 /** A mailbox service without a server, whose operations tests run as any caller. */
-final class BareNode implements AutoCloseable {
+public final class BareNode implements AutoCloseable {
     private final ManagedChannel noSearch = InProcessChannelBuilder.forName("no search").build();
     private final MailboxService service;
     private final MailboxNode node;
 
-    BareNode(Store store) {
+    public BareNode(Store store) {
+        this(store, Clock.systemUTC());
+    }
+
+    public BareNode(Store store, Clock clock) {
         service =
                 new MailboxService(
                         new MailboxServiceConfig(
@@ -44,7 +48,7 @@ final class BareNode implements AutoCloseable {
                                 QuotaLimits.NONE),
                         store,
                         new SearchServiceClient(Nodes.one(noSearch)),
-                        Clock.systemUTC(),
+                        clock,
                         new Random(),
                         new SimpleMeterRegistry(),
                         OpenTelemetry.noop().getTracer("test"));
@@ -57,6 +61,10 @@ final class BareNode implements AutoCloseable {
                                 () -> noSearch,
                                 Nodes.one(noSearch),
                                 Optional.empty()));
+    }
+
+    public MailboxNode node() {
+        return node;
     }
 
     Accounts accounts() {

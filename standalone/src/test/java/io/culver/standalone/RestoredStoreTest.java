@@ -3,6 +3,8 @@ package io.culver.standalone;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.limits.LifeLimits;
+import io.culver.node.cluster.AdoptStore;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
@@ -11,7 +13,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +78,56 @@ class RestoredStoreTest {
             Commands.run(0, "account", "verify", "--data=" + data, "--all");
             append(1, "later", server);
         }
+    }
+
+    @Test
+    void eachOfManyAccountsIsRenewedOnceAtItsFirstUse() throws IOException {
+        List<Long> before;
+        try (CulverServer server = Commands.serve(data);
+                AdministrationClient administration = AdministrationClient.open(data)) {
+            Stream.of("ada", "bob").forEach(it -> Commands.addAccount(administration, it));
+            Path list =
+                    Files.writeString(
+                            backup.resolve("list.csv"),
+                            IntStream.range(0, LifeLimits.RENEWED_AT_START)
+                                    .mapToObj(it ->
+                                            "user"
+                                                    + it
+                                                    + ",{SHA256}QQTTb42iwlQ0n4WDZ5Pr4CngyVcGOjTJHC6SAxh7VjE=\n")
+                                    .collect(Collectors.joining("", "name,hash\n", "")));
+            Commands.run(0, "account", "add", "--data=" + data, "--from=" + list);
+            append(2, "kept", server);
+            var _ = administration.backUp(backup.resolve("store"));
+            append(2, "lost", server);
+            before = uidValidities(server, "ada", "bob");
+        }
+        delete(data.resolve("store"));
+        copy(backup.resolve("store"), data.resolve("store"));
+
+        List<Long> renewed;
+        try (CulverServer server = Commands.serve(data);
+                AdministrationClient administration = AdministrationClient.open(data)) {
+            append(3, "new", server);
+            Commands.addAccount(administration, "cy");
+            renewed = uidValidities(server, "ada", "cy");
+            assertTrue(renewed.getFirst() > before.getFirst());
+            assertTrue(administration.run(new AdoptStore()).wasCopy());
+        }
+        try (CulverServer server = Commands.serve(data)) {
+            assertEquals(renewed, uidValidities(server, "ada", "cy"));
+            assertTrue(uidValidities(server, "bob").getFirst() > before.getLast());
+            Commands.run(0, "account", "verify", "--data=" + data, "--all");
+        }
+    }
+
+    private static List<Long> uidValidities(CulverServer server, String... logins) {
+        List<Long> all = new ArrayList<>();
+        for (String login : logins) {
+            try (ImapClient client = Commands.logIn(server, login)) {
+                all.add(uidValidity(client, "INBOX"));
+            }
+        }
+        return all;
     }
 
     private static long uidValidity(ImapClient client, String mailbox) {

@@ -4,9 +4,12 @@ import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.NameList;
+import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
+import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import java.util.ArrayList;
@@ -18,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,18 +34,20 @@ import org.slf4j.LoggerFactory;
 public final class Groups {
     private static final Logger log = LoggerFactory.getLogger(Groups.class);
 
-    /** Has a record of each group that ever had users. */
+    /** Has a record of each group that ever had users. Versions before 0.4 know no other list. */
     private static final AccountId ALL = new AccountId(new UUID(0, 2));
 
-    /** Groups, or users of a group, in one list. */
-    private static final int LISTED = 10_000;
+    /** Of the index of all groups: 100,000 rows each are three million groups. */
+    private static final int SECTIONS = 32;
 
     private final AccountNames names;
     private final SharingRecords records;
+    private final Registry registry;
 
     public Groups(AccountStore store) {
         this.names = new AccountNames(store.directory());
         this.records = store.sharing();
+        this.registry = store.registry();
     }
 
     private static AccountId groupsOf(AccountId user) {
@@ -148,6 +152,7 @@ public final class Groups {
     }
 
     private void add(GroupName group, DirectoryEntry user) {
+        addToIndex(group);
         records.put(ALL, record(group));
         records.put(usersOf(group), new SharingRecords.Owner(user.account(), user.login()));
         records.put(groupsOf(user.account()), record(group));
@@ -195,21 +200,49 @@ public final class Groups {
 
     /** The groups that have users, sorted, each in one spelling. */
     public List<GroupName> list() {
-        return list(_ -> true, LISTED);
+        return everyName().filter(this::isListed).toList();
     }
 
-    /** The first of {@link #list()} that are wanted. Costs a read for each wanted one. */
-    public List<GroupName> list(Predicate<GroupName> isWanted, int limit) {
-        List<GroupName> all =
-                sorted(
-                        records.owners(List.of(ALL), LISTED).stream()
-                                .flatMap(it -> group(it).stream()),
-                        GroupName::value);
-        return all.stream().filter(isWanted).filter(this::isListed).limit(limit).toList();
+    /** All groups that ever had users, in the order of a {@link NameList}. Reads all at once. */
+    public Stream<GroupName> everyName() {
+        return records.owners(List.of(ALL), Integer.MAX_VALUE).stream()
+                .flatMap(it -> group(it).stream())
+                .sorted(Comparator.comparing(GroupName::value, NameList.ORDER));
     }
 
-    /** Of the spellings that have users, the first in the alphabet is listed. */
-    private boolean isListed(GroupName group) {
+    /** Those of {@link #everyName} that are indexed. */
+    public NameList index() {
+        return new NameList(registry, "groups", SECTIONS);
+    }
+
+    /** The same for the names with this domain, or without any. */
+    public NameList indexOf(Optional<DomainName> domain) {
+        return new NameList(registry, "groups-of @" + domain.map(DomainName::value).orElse(""), 1);
+    }
+
+    private void addToIndex(GroupName group) {
+        indexOf(DomainName.of(group.identifier())).add(group.value());
+        index().add(group.value());
+    }
+
+    /** Indexes the groups that earlier versions have added. */
+    public void fillIndex(Runnable progress) {
+        List<GroupName> all = everyName().toList();
+        Set<String> known =
+                all.isEmpty() ? Set.of() : index().after("").collect(Collectors.toSet());
+        for (GroupName group : all) {
+            if (!known.contains(group.value())) {
+                addToIndex(group);
+                progress.run();
+            }
+        }
+    }
+
+    /**
+     * Whether lists show a group, by one read. Of the spellings that have users, the first in the
+     * alphabet is listed.
+     */
+    public boolean isListed(GroupName group) {
         return hasUsers(group)
                 && group.spellings().stream()
                         .filter(it -> it.value().compareTo(group.value()) < 0)
@@ -224,7 +257,7 @@ public final class Groups {
     /** The accounts of the users in a group, with their login names. */
     public Map<AccountId, LoginName> accounts(GroupName group) {
         return records
-                .owners(group.spellings().stream().map(Groups::usersOf).toList(), LISTED)
+                .owners(group.spellings().stream().map(Groups::usersOf).toList(), Integer.MAX_VALUE)
                 .stream()
                 .collect(
                         Collectors.toMap(

@@ -20,6 +20,7 @@ import io.culver.model.login.PastNames;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,8 +36,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * An index that finds an account's login name by the account's id. The directory cannot be searched
- * by id. Nothing is recorded until {@link #recordAll} is first called; from then on, each new name
- * is recorded before the directory has it. The directory decides whether a record is right.
+ * by id. Nothing is recorded until {@link #beginRecording} is first called; from then on, each new
+ * name is recorded before the directory has it. The directory decides whether a record is right.
  * Thread-safe.
  */
 public final class LoginsByAccountId {
@@ -49,7 +50,7 @@ public final class LoginsByAccountId {
     private final AccountDirectory directory;
     private final NameForms forms;
     private final Clock clock;
-    private final Cache<AccountId, Set<DomainName>> domains;
+    private final Cache<AccountId, Optional<PastNames>> recent;
 
     public LoginsByAccountId(
             Registry registry, AccountDirectory directory, NameForms forms, Clock clock) {
@@ -57,7 +58,7 @@ public final class LoginsByAccountId {
         this.directory = directory;
         this.forms = forms;
         this.clock = clock;
-        domains =
+        recent =
                 Caffeine.newBuilder()
                         .maximumSize(RecordedNameLimits.KNOWN_DOMAINS)
                         .expireAfterWrite(RecordedNameLimits.DOMAIN_KEPT)
@@ -78,19 +79,33 @@ public final class LoginsByAccountId {
      * may lack what other nodes did in the last seconds.
      */
     public Set<DomainName> domainsOf(AccountId account) {
-        Set<DomainName> known = domains.getIfPresent(account);
-        if (known == null) {
-            known =
-                    stored(account).stream()
-                            .flatMap(it ->
-                                    Stream.concat(
-                                            Stream.of(it.periods().getLast()),
-                                            it.intended().stream()))
-                            .flatMap(it -> domainOf(it.login()).stream())
-                            .collect(Collectors.toUnmodifiableSet());
-            domains.put(account, known);
-        }
-        return known;
+        return recently(account).stream()
+                .flatMap(it ->
+                        Stream.concat(Stream.of(it.periods().getLast()), it.intended().stream()))
+                .flatMap(it -> domainOf(it.login()).stream())
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** As {@link #find}, from the record that {@link #domainsOf} has used. */
+    public Optional<PastNames> findRecent(AccountId account) {
+        return recently(account)
+                .map(it -> settled(account, it))
+                .filter(it -> isLogin(account, it.current()));
+    }
+
+    private Optional<PastNames> recently(AccountId account) {
+        return Objects.requireNonNullElseGet(
+                recent.getIfPresent(account),
+                () -> {
+                    Optional<PastNames> read = stored(account);
+                    recent.put(account, read);
+                    return read;
+                });
+    }
+
+    /** Has each new name recorded from now on. */
+    public void beginRecording() {
+        var _ = registry.add(IN_USE);
     }
 
     /** The domain of a name, which may be the default one. */
@@ -100,7 +115,7 @@ public final class LoginsByAccountId {
 
     /** Reads the whole directory, and records the names of the chosen accounts. */
     public void recordAll(Predicate<DirectoryEntry> isChosen) {
-        var _ = registry.add(IN_USE);
+        beginRecording();
         Consumer<DirectoryEntry> visitor =
                 entry -> {
                     if (isChosen.test(entry)) {
@@ -157,7 +172,8 @@ public final class LoginsByAccountId {
         return registry.find(IN_USE.section(), IN_USE.name()).isPresent();
     }
 
-    private void record(AccountId account, LoginName login) {
+    /** Records a name, if the account has it. */
+    public void record(AccountId account, LoginName login) {
         update(
                 account,
                 stored -> {
@@ -207,7 +223,7 @@ public final class LoginsByAccountId {
             if (row.isPresent()
                     ? registry.replace(row.get(), value)
                     : registry.add(new Row(section(account), account.toString(), value))) {
-                domains.invalidate(account);
+                recent.invalidate(account);
                 return;
             }
         }

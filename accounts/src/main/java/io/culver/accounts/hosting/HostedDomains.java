@@ -94,17 +94,23 @@ public final class HostedDomains {
      * with {@code ALREADY_EXISTS}; {@code LIMIT} if they exceed its limits; {@code INVALID}.
      */
     public Ledger add(DomainName domain, DomainSettings settings) {
+        return add(domain, settings, () -> {});
+    }
+
+    /** The same, and calls {@code progress} between steps, which ends the work by throwing. */
+    public Ledger add(DomainName domain, DomainSettings settings, Runnable progress) {
         check(settings);
         if (find(domain).isPresent()) {
             throw exists();
         }
         NewNames.checkDomain(domain);
-        buildIndex(() -> {});
+        progress.run();
+        buildIndex(progress);
         rows.addName(domain);
         rows.add(domain, Ledger.begin(clock.instant()));
         long count =
                 rows.find(domain).orElseThrow(AccountLimit.DOMAIN_BUSY::refusal).ledger().count();
-        countAll(domain, () -> {});
+        countAll(domain, progress);
         try {
             return change(
                             domain,

@@ -4,28 +4,25 @@ import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.DomainLimits;
+import io.culver.accounts.store.CombinedChanges;
 import io.culver.model.DomainName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /** Changes ledgers by compare-and-set, and retries if another node was first. Thread-safe. */
 final class LedgerChanges {
-    private static final int LOCKS = 64;
 
     private final DomainRows rows;
     private final RandomGenerator random;
 
-    /** So that the threads of one node do not compete. */
-    private final List<Lock> locks =
-            Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
+    /** So the accounts of a file are reserved and settled in groups. */
+    private final CombinedChanges<DomainName, Attempt> combined =
+            new CombinedChanges<>(this::write);
 
     LedgerChanges(DomainRows rows, RandomGenerator random) {
         this.rows = rows;
@@ -39,28 +36,57 @@ final class LedgerChanges {
      * @return the new ledger; empty if the domain has none
      */
     Optional<Ledger> change(DomainName domain, Function<Ledger, Optional<Ledger>> change) {
-        Lock lock = locks.get(Math.floorMod(domain.hashCode(), LOCKS));
+
         for (int attempt = 0; attempt < AccountLimits.LOST_RACES; attempt++) {
-            lock.lock();
-            try {
-                Optional<DomainRows.Stored> stored = rows.find(domain);
-                if (stored.isEmpty()) {
-                    return Optional.empty();
-                }
-                Optional<Ledger> next = change.apply(stored.get().ledger());
-                if (next.filter(
-                                it ->
-                                        it.equals(stored.get().ledger())
-                                                || rows.replace(stored.get(), it))
-                        .isPresent()) {
-                    return next;
-                }
-            } finally {
-                lock.unlock();
+            var mine = new Attempt(change);
+            combined.write(domain, mine);
+            if (mine.refusal.isPresent()) {
+                throw mine.refusal.get();
+            }
+            if (mine.isOver) {
+                return mine.next;
             }
             pause(attempt);
         }
         throw AccountLimit.DOMAIN_BUSY.refusal();
+    }
+
+    private static final class Attempt {
+        private final Function<Ledger, Optional<Ledger>> change;
+        private Optional<Ledger> next = Optional.empty();
+        private Optional<RuntimeException> refusal = Optional.empty();
+        private boolean isOver;
+
+        Attempt(Function<Ledger, Optional<Ledger>> change) {
+            this.change = change;
+        }
+
+        Ledger applyTo(Ledger ledger) {
+            try {
+                next = change.apply(ledger);
+            } catch (RuntimeException e) {
+                refusal = Optional.of(e);
+            }
+            return next.orElse(ledger);
+        }
+    }
+
+    private void write(DomainName domain, List<Attempt> attempts) {
+        Optional<DomainRows.Stored> stored = rows.find(domain);
+        if (stored.isEmpty()) {
+            attempts.forEach(it -> it.isOver = true);
+            return;
+        }
+        Ledger ledger = stored.get().ledger();
+        for (Attempt it : attempts) {
+            ledger = it.applyTo(ledger);
+        }
+        if (ledger.equals(stored.get().ledger()) || rows.replace(stored.get(), ledger)) {
+            attempts.forEach(it -> it.isOver = it.next.isPresent());
+        } else {
+            attempts.forEach(
+                    it -> it.refusal = Optional.empty()); // the ledger that refused never existed
+        }
     }
 
     /** Deletes a ledger that meets a condition, and returns it. */

@@ -73,5 +73,8 @@ public final class AccountLimits {
     /** How long a call to another node may take. */
     public static final Duration PEER_TIMEOUT = Duration.ofSeconds(2);
 
+    /** How long a write waits for a node's other writes to its section of the registry. */
+    public static final Duration SECTION_WAIT = Duration.ofSeconds(30);
+
     private AccountLimits() {}
 }

@@ -261,6 +261,7 @@ public final class StormCluster implements AutoCloseable {
                                         .collect(Collectors.joining(",")),
                         KEYSPACE,
                         Math.max(1, setting.cassandras()))
+                + (checkouts.isEmpty() ? "  http: {private-targets: " + HOST + "}\n" : "")
                 + buckets.map(StormBuckets::configuration).orElse("");
     }
 

@@ -28,6 +28,7 @@ record StormOptions(
         String password,
         List<Fault> faults,
         boolean isOnce,
+        boolean hasReceiver,
         int users,
         int sessions,
         long operations,
@@ -42,11 +43,12 @@ record StormOptions(
     static final String USAGE =
             "faults/storm [--cassandra N] [--faults F1,F2,…|none] [--users N] [--sessions N]"
                     + " [--operations N] [--minutes N] [--pause MS] [--idle MS] [--calm S]"
-                    + " [--length S] [--seed N] [--history FILE] [--once] [--small]"
+                    + " [--length S] [--seed N] [--history FILE] [--once] [--small] [--events]"
                     + "\n             [--endpoints HOST:PORT,… --password P [--tls]]"
                     + "\nfaults/storm --check FILE";
 
-    private static final Set<String> WITHOUT_VALUE = Set.of("--tls", "--once", "--small");
+    private static final Set<String> WITHOUT_VALUE =
+            Set.of("--tls", "--once", "--small", "--events");
 
     private static final Set<String> OF_ONE_RUN =
             Set.of("--seed", "--history", "--check", "--password");
@@ -202,6 +204,7 @@ record StormOptions(
                     password,
                     isEveryFault ? possible(cluster) : checked(cluster),
                     switches.contains("--once"),
+                    switches.contains("--events"),
                     users,
                     sessions,
                     operations,

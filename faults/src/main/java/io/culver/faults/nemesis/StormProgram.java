@@ -75,8 +75,12 @@ public final class StormProgram {
 
     private static void overCluster(StormOptions options, Path directory, HistoryWriter history)
             throws IOException, InterruptedException {
-        try (var cluster = StormCluster.start(options.cluster(), options.faults(), directory)) {
+        try (var cluster = StormCluster.start(options.cluster(), options.faults(), directory);
+                var receiver = new StormReceiver()) {
             cluster.addAccounts(options.users());
+            if (options.hasReceiver()) {
+                receiver.addTo(cluster);
+            }
             System.out.println("the cluster is ready");
             remark(options, options.cluster().what(), cluster.store(), history);
             StormSetting setting = setting(options, cluster.endpoints());
@@ -86,6 +90,9 @@ public final class StormProgram {
             } else if (!run.once(options.faults(), options.calm())) {
                 throw new IOException(
                         "the load ended before the last fault: raise --minutes or --operations");
+            }
+            if (options.hasReceiver()) {
+                history.remark(receiver.finish(cluster, options.users()));
             }
             for (String found : cluster.finishBuckets(options.users()).stream().toList()) {
                 history.remark(found);

@@ -5,6 +5,7 @@ import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.round.Round;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
@@ -49,7 +50,8 @@ public record AccessTopic(
         AccountStore store = accounts.store();
         Clock clock = core.node().clock();
         RandomGenerator random = core.node().random();
-        var administrators = new Administrators(store.registry(), clock, random);
+        var administrators =
+                new Administrators(store.registry(), core.node().peers(), clock, random);
         var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
         var trail = new AccessTrail(store.registry(), clock);
         accounts.accounts()
@@ -83,5 +85,10 @@ public record AccessTopic(
 
     public OwnPassword ownPassword() {
         return new OwnPassword(passwordCheck);
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(administrators.indexing());
     }
 }

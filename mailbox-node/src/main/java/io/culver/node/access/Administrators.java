@@ -1,12 +1,16 @@
 package io.culver.node.access;
 
+import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.node.api.ListIndex;
 import io.culver.node.api.Table;
 import java.time.Clock;
 import java.time.Instant;
@@ -15,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** The administrators with their tokens. */
 public final class Administrators {
@@ -23,10 +28,14 @@ public final class Administrators {
 
     private final Table<Administrator> rows;
     private final Table<Link> links;
+    private final Registry registry;
+    private final ListIndex index;
     private final Clock clock;
     private final RandomGenerator random;
 
-    Administrators(Registry registry, Clock clock, RandomGenerator random) {
+    Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
+        this.registry = registry;
+        this.index = new ListIndex("administrator-index", registry, peers, this::fillIndex);
         this.rows = new Table<>(registry, "administrator", Administrator.class);
         this.links = new Table<>(registry, "administrator-account", Link.class);
         this.clock = clock;
@@ -53,6 +62,7 @@ public final class Administrators {
                         account.map(AccountId::toString),
                         token.hash(),
                         wanted.isWithoutContent());
+        addToIndex(added);
         if (!rows.add(name.value(), added)) {
             throw exists(name);
         }
@@ -93,6 +103,7 @@ public final class Administrators {
         Optional<Administrator> found = find(name);
         rows.delete(name.value());
         found.flatMap(Administrator::account).ifPresent(links::delete);
+        found.ifPresent(it -> it.domains().forEach(domain -> indexOf(domain).delete(key(it))));
         return found.isPresent();
     }
 
@@ -112,12 +123,45 @@ public final class Administrators {
                 .filter(it -> it.account().equals(Optional.of(account.toString())));
     }
 
-    /** Those who have this domain by its name. Reads all. */
+    /** Those who have this domain by its name. */
     public List<Administrator> of(DomainName domain) {
-        return rows.all().stream()
-                .map(Map.Entry::getValue)
-                .filter(it -> it.domains().contains(domain))
-                .toList();
+        Stream<Administrator> candidates =
+                index.isComplete()
+                        ? indexOf(domain)
+                                .after("")
+                                .map(it -> it.substring(0, it.indexOf(' ')))
+                                .distinct()
+                                .flatMap(it -> rows.findIfSound(it).stream())
+                        : rows.stream().map(Map.Entry::getValue);
+        return candidates.filter(it -> it.domains().contains(domain)).toList();
+    }
+
+    /** It may have more than these, so their rows decide. */
+    private NameList indexOf(DomainName domain) {
+        return new NameList(registry, "administrators-of @" + domain, 1);
+    }
+
+    /**
+     * With the id, so that a removal cannot delete the key of a later administrator with this name.
+     */
+    private static String key(Administrator administrator) {
+        return administrator.name() + " " + administrator.id();
+    }
+
+    private void addToIndex(Administrator administrator) {
+        administrator.domains().forEach(it -> indexOf(it).add(key(administrator)));
+    }
+
+    private void fillIndex(Runnable progress) {
+        rows.stream()
+                .forEach(it -> {
+                    addToIndex(it.getValue());
+                    progress.run();
+                });
+    }
+
+    Round indexing() {
+        return index.round();
     }
 
     /** In the order of their names. */

@@ -14,6 +14,7 @@ import io.culver.node.event.ListReceivers;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.Receivers;
 import java.util.List;
+import java.util.Set;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
@@ -51,10 +52,15 @@ public record RemoveAdministrator(
                                         "no administrator has the name " + name));
         Receivers receivers = on.topic().receivers();
         List<EventReceiver> own =
-                receivers.all().stream()
-                        .filter(it ->
-                                it.owner().filter(by -> Callers.isOf(found, by.key())).isPresent())
-                        .toList();
+                (found.domains().isEmpty()
+                                ? receivers.all()
+                                : receivers.of(Set.copyOf(found.domains())))
+                        .stream()
+                                .filter(it ->
+                                        it.owner()
+                                                .filter(by -> Callers.isOf(found, by.key()))
+                                                .isPresent())
+                                .toList();
         if (withReceivers) {
             own.forEach(it -> receivers.remove(it.name()));
         }

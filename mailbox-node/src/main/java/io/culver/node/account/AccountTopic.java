@@ -20,6 +20,8 @@ import io.culver.node.api.Topic;
 import io.culver.node.expiry.MailExpiry;
 import io.culver.node.transfer.StoredSources;
 import io.culver.node.transfer.TransferTopic;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.job.AccountJob;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -42,7 +44,9 @@ public record AccountTopic(
         MailExpiry expiry,
         StoredFiles files,
         StoredSources sources,
-        PasswordRules passwordRules)
+        PasswordRules passwordRules,
+        AllAccounts all,
+        AccountJob resync)
         implements Topic {
     public static final Commands<AccountTopic> COMMANDS =
             new Commands<>(
@@ -72,7 +76,8 @@ public record AccountTopic(
             AccessTopic access,
             MailExpiry expiry,
             TransferTopic transfers,
-            PasswordRules passwordRules) {
+            PasswordRules passwordRules,
+            AllAccounts all) {
 
         return new AccountTopic(
                 core.mail().owners(),
@@ -91,6 +96,8 @@ public record AccountTopic(
                 expiry,
                 transfers.files(),
                 transfers.sources(),
-                passwordRules);
+                passwordRules,
+                all,
+                all.jobs().offer(ResyncWalk.job(core.mail().lives())));
     }
 }

@@ -2,7 +2,6 @@ package io.culver.node.account;
 
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -12,11 +11,8 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.WrongUsage;
-import io.culver.node.upkeep.ChosenAccounts;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -39,7 +35,7 @@ public record ResyncAccount(
         implements Operation<AccountTopic, ResyncAccount.Resynced> {
 
     /** The skipped accounts that a result names. */
-    private static final int NAMED = 20;
+    static final int NAMED = 20;
 
     public ResyncAccount {
         if (account.isPresent() == all) {
@@ -81,40 +77,11 @@ public record ResyncAccount(
             on.topic().settings().renewUidValidity(account.get());
             return new Resynced(1, account, 0, List.of());
         }
-        var resynced = new AtomicLong();
-        var skipped = new AtomicLong();
-        List<Skipped> named = new ArrayList<>();
-        new ChosenAccounts(account, all)
-                .forEach(
-                        on,
-                        Optional.empty(),
-                        name -> {
-                            Optional<Skipped> refusal = resync(name, on);
-                            (refusal.isEmpty() ? resynced : skipped).incrementAndGet();
-                            refusal.filter(_ -> named.size() < NAMED).ifPresent(named::add);
-                            progress.accept(
-                                    new Resynced(
-                                            resynced.get(),
-                                            Optional.of(name).filter(_ -> refusal.isEmpty()),
-                                            skipped.get(),
-                                            List.of()));
-                        });
+        Resynced result = new ResyncWalk(on, audit(), progress).run();
         if (on.caller().rights().contains(Right.SYSTEM)) {
             on.topic().copy().declareOriginal();
         }
-        return new Resynced(resynced.get(), Optional.empty(), skipped.get(), named);
-    }
-
-    private Optional<Skipped> resync(LoginName name, Call<AccountTopic> on) {
-        Audit audit = audit().withAccount(name);
-        try {
-            on.topic().settings().renewUidValidity(name);
-            audit.log(on.caller(), "");
-            return Optional.empty();
-        } catch (MailException e) {
-            audit.log(on.caller(), e.error().name());
-            return Optional.of(new Skipped(name, e.error(), String.valueOf(e.getMessage())));
-        }
+        return result;
     }
 
     @Override

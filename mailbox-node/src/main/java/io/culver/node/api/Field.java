@@ -1,26 +1,42 @@
 package io.culver.node.api;
 
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A component of an operation or of a result. Whatever its type, its content is handled as a list:
  * of one value, of at most one for an {@code Optional}, of any number for a {@code List}.
  */
 public final class Field {
+    /** Reflection costs more than writing a record does. */
+    private static final Map<Class<?>, List<Field>> KNOWN = new ConcurrentHashMap<>();
+
     private final RecordComponent component;
 
+    private final Class<?> type;
+    private final Method accessor;
+
     private Field(RecordComponent component) {
+        type =
+                component.getGenericType() instanceof ParameterizedType container
+                        ? (Class<?>) container.getActualTypeArguments()[0]
+                        : component.getType();
         this.component = component;
+        accessor = component.getAccessor();
+        accessor.setAccessible(true); // saves a check at each call
     }
 
     /** The fields of a record, in their order. */
     public static List<Field> allOf(Class<?> record) {
-        return Arrays.stream(record.getRecordComponents()).map(Field::new).toList();
+        return KNOWN.computeIfAbsent(
+                record, it -> Arrays.stream(it.getRecordComponents()).map(Field::new).toList());
     }
 
     /**
@@ -70,12 +86,11 @@ public final class Field {
     /** The values in a record; none for {@code false}. */
     public List<?> values(Object record) {
         try {
-            return switch (component.getAccessor().invoke(record)) {
-                case List<?> many -> many;
-                case Optional<?> optional -> optional.stream().toList();
-                case Boolean isSet when !isSet -> List.of();
-                case Object one -> List.of(one);
-            };
+            Object value = accessor.invoke(record);
+            if (value instanceof Optional<?> optional) {
+                return optional.isPresent() ? List.of(optional.get()) : List.of();
+            }
+            return isList() ? (List<?>) value : value.equals(false) ? List.of() : List.of(value);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(record.getClass() + " must be public", e);
         }
@@ -87,9 +102,7 @@ public final class Field {
 
     /** The type of a single value. */
     public Class<?> type() {
-        return component.getGenericType() instanceof ParameterizedType container
-                ? (Class<?>) container.getActualTypeArguments()[0]
-                : component.getType();
+        return type;
     }
 
     public boolean isList() {

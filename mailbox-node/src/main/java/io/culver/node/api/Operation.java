@@ -13,6 +13,9 @@ import java.util.function.Consumer;
  *     or are such records. {@link Done} if there is nothing to report
  */
 public interface Operation<T extends Topic, R extends Record> {
+    /** The help text of the option that makes a command a task. */
+    String BACKGROUND = "Starts it as a task, and prints the task's number.";
+
     /** What the audit log records of this call. */
     Audit audit();
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -45,6 +46,7 @@ public final class RecordWriter {
 
     private void write(JsonGenerator json, Object value) throws IOException {
         switch (value) {
+            case String text -> json.writeString(text);
             case Boolean truth -> json.writeBoolean(truth);
             case Integer number -> json.writeNumber(number);
             case Long number -> json.writeNumber(number);
@@ -55,12 +57,11 @@ public final class RecordWriter {
             case Record record -> {
                 json.writeStartObject();
                 for (Field field : Field.allOf(record.getClass())) {
-                    writeField(
-                            json,
-                            field,
-                            field.values(record).stream()
-                                    .flatMap(it -> shown.apply(field, it).stream())
-                                    .toList());
+                    List<Object> values = new ArrayList<>(1);
+                    for (Object it : field.values(record)) {
+                        shown.apply(field, it).ifPresent(values::add);
+                    }
+                    writeField(json, field, values);
                 }
                 json.writeEndObject();
             }
@@ -70,8 +71,8 @@ public final class RecordWriter {
 
     private void writeField(JsonGenerator json, Field field, List<Object> values)
             throws IOException {
-        boolean hasEmptyForm = field.isList() || field.type() == boolean.class;
-        if (values.isEmpty() && !(isComplete && hasEmptyForm)) {
+        if (values.isEmpty()
+                && !(isComplete && (field.isList() || field.type() == boolean.class))) {
             return;
         }
         json.writeFieldName(field.name());

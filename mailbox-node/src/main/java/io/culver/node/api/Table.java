@@ -7,12 +7,15 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,6 +28,9 @@ public final class Table<T extends Record> {
 
     /** Of a change that others keep overtaking. */
     private static final int ATTEMPTS = 100;
+
+    /** By how much the longest pause grows with each attempt. */
+    private static final Duration PAUSE_STEP = Duration.ofMillis(2);
 
     private static final int PAGE = 500;
 
@@ -78,13 +84,24 @@ public final class Table<T extends Record> {
 
     /** All rows, of a section that is bounded. */
     public List<Map.Entry<String, T>> all() {
-        List<Map.Entry<String, T>> all = new ArrayList<>();
-        List<Map.Entry<String, T>> page;
-        do {
-            page = list(all.isEmpty() ? "" : all.getLast().getKey(), PAGE);
-            all.addAll(page);
-        } while (page.size() == PAGE);
-        return all;
+        return stream().toList();
+    }
+
+    /** All rows. Reads as they are needed. */
+    public Stream<Map.Entry<String, T>> stream() {
+        return Stream.iterate(
+                        list("", PAGE),
+                        page -> !page.isEmpty(),
+                        page ->
+                                page.size() < PAGE
+                                        ? List.of()
+                                        : list(page.getLast().getKey(), PAGE))
+                .flatMap(List::stream);
+    }
+
+    /** As {@link #find}, but a damaged row counts as none. */
+    public Optional<T> findIfSound(String name) {
+        return registry.find(section, name).flatMap(this::readIfSound);
     }
 
     /** Returns false, and changes nothing, if a row has this name. */
@@ -123,6 +140,9 @@ public final class Table<T extends Record> {
             if (after.equals(before) || store(name, row, after)) {
                 return after;
             }
+            // The clock's last digits differ between writers, who would otherwise collide again.
+            LockSupport.parkNanos(
+                    Math.floorMod(System.nanoTime() * 7919, (i + 1) * PAUSE_STEP.toNanos()));
         }
         throw overtaken();
     }

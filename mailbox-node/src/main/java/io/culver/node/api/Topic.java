@@ -14,6 +14,11 @@ public interface Topic {
         return List.of();
     }
 
+    /** Further gRPC services for other mailbox nodes. */
+    default List<BindableService> nodeServices() {
+        return List.of();
+    }
+
     /** Is called once the node's own services respond. */
     default void start() {}
 

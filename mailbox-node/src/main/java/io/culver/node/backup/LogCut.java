@@ -141,7 +141,7 @@ final class LogCut {
         kept.stream()
                 .filter(it -> !it.seq().isAfter(found.floor()))
                 .forEach(it -> rows.putEntry(account, it));
-        rows.putHead(account, new Head(end, commit, hash, checkpoint, floor));
+        rows.putHead(account, found.seq(), new Head(end, commit, hash, checkpoint, floor));
     }
 
     private void unpack(Archive archive) {

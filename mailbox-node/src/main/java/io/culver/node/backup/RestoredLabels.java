@@ -1,5 +1,6 @@
 package io.culver.node.backup;
 
+import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -33,8 +34,8 @@ public final class RestoredLabels {
     }
 
     /**
-     * Drops messages whose ids the account will assign again. Has rows deleted again that the
-     * snapshots may still have.
+     * Drops messages that the log does not know, but none of a new life. Has rows deleted again
+     * that the snapshots may still have.
      */
     public void repair(AccountId account, EmailId nextEmail) {
         if (hasBucket.isEmpty()) {
@@ -56,7 +57,9 @@ public final class RestoredLabels {
 
     private Label repaired(Label label, EmailId nextEmail) {
         Instant recent = begun.minus(ObjectLimits.CLOCK_DIFFERENCE);
-        return label.without(it -> it.value() >= nextEmail.value())
+        return label.without(it ->
+                        it.value() >= nextEmail.value()
+                                && it.value() < nextEmail.value() + LifeLimits.NUMBERS)
                 .map(it ->
                         it.stage() == Stage.ALONE && it.since().isAfter(recent)
                                 ? it.at(Stage.DELETING, it.since())

@@ -1,13 +1,9 @@
 package io.culver.node.backup;
 
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.limits.LifeLimits;
-import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.Parallel;
-import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.upkeep.AccountLives;
-import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.storage.LostChanges;
@@ -20,91 +16,95 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
-import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares an embedded store that is a backup, or has lost changes: what it has given since is
- * unknown, so every account begins a new life. To be run before any client is served.
+ * Prepares a store that is a backup, or has lost changes: what it has given since is unknown, so
+ * every account begins a new life. To be run before the core is created.
  */
-public record StoreStart(
-        Store store,
-        AccountOwners owners,
-        StoreCopy copy,
-        Executor threads,
-        Clock clock,
-        RandomGenerator random) {
+public record StoreStart(Store store, Executor threads, Clock clock, RandomGenerator random) {
     private static final Logger log = LoggerFactory.getLogger(StoreStart.class);
 
     /**
-     * Does nothing to any other store, but warns while it is a copy.
+     * Returns nothing if no account waits for its new life.
      *
-     * @throws UnusableStoreException if the store fails; the next start begins again
+     * @throws UnusableStoreException if a store with lost changes fails; the next start begins
+     *     again
      */
-    public void run() {
-        LostChanges lost = store.lostChanges();
-        if (lost.exist()) {
+    public Optional<Renewals> run() {
+        var marks = new RestoreMarks(store.accounts().registry());
+        if (store.lostChanges().exist()) {
             try {
-                if (lost.isBackup()) {
-                    copy.mark();
-                    new RestoredLabels(store, clock.instant()).markAsCopy();
-                }
-                beginLives();
+                begin(marks, store.lostChanges());
             } catch (MailException e) {
                 throw new UnusableStoreException(
                         "the store has lost changes, and mailboxes cannot get a new UIDVALIDITY: "
                                 + e.getMessage(),
                         e);
             }
-            lost.forget();
         }
-        try {
-            copy.since()
-                    .ifPresent(it ->
-                            log.atWarn()
-                                    .addKeyValue("since", it)
-                                    .log("Store is a copy of a backup; " + StoreCopy.CONSEQUENCE));
-        } catch (MailException _) {
-            // A damaged row must not keep mail from being served. Those who need the mark retry.
-        }
-    }
-
-    /** Also of deleted accounts: the former life may have undeleted them. */
-    private void beginLives() {
-        List<AccountId> all = new ArrayList<>();
-        store.accounts().directory().forEach(it -> all.add(it.account()));
-        int named = all.size();
-        store.accounts().directory().forEachDeletion(it -> all.add(it.entry().account()));
-        var lives = new AccountLives(owners, store.uidls(), Peers.NONE, random);
-        Instant lastKept =
-                all.stream()
-                        .gather(Gatherers.windowFixed(LifeLimits.ACCOUNTS_AT_ONCE))
-                        .flatMap(some ->
-                                Parallel.map(threads, some, it -> begin(it, lives)).stream())
-                        .flatMap(Optional::stream)
-                        .max(Comparator.naturalOrder())
-                        .orElse(Instant.EPOCH);
-        log.atWarn()
-                .addKeyValue("accounts", named)
-                .addKeyValue("after", lastKept)
-                .log("Changes are lost; all mailboxes have a new UIDVALIDITY");
-    }
-
-    /** Returns the time of the account's last change before it. */
-    private Optional<Instant> begin(AccountId account, AccountLives lives) {
-        try {
-            return lives.begin(account, Optional.empty()).window().lastTime();
-        } catch (MailException e) {
-            if (e.error() == MailError.CORRUPTION) {
+        Optional<Renewals> left = unfinished(marks).map(it -> renewals(marks, it));
+        left.ifPresent(_ ->
                 log.atWarn()
-                        .addKeyValue("account", account)
-                        .addKeyValue("reason", e.getMessage())
-                        .log("Account accepts no changes; run culver account resync once it does");
-            } else if (e.error() != MailError.NO_SUCH_ACCOUNT) {
-                throw e;
+                        .log(
+                                "Changes are lost; each account gets a new UIDVALIDITY at its first use"));
+        return left;
+    }
+
+    /** A damaged file of the embedded store must not keep all mail from being served. */
+    private static Optional<RestoreMarks.Restore> unfinished(RestoreMarks marks) {
+        try {
+            return marks.restore();
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
             }
+            log.atWarn()
+                    .setCause(failure)
+                    .log(
+                            "Record of restores is unreadable; if the store was just restored, run culver account resync --all");
             return Optional.empty();
         }
+    }
+
+    private void begin(RestoreMarks marks, LostChanges lost) {
+        if (lost.isBackup()) {
+            StoreCopy.of(store, clock).mark();
+            new RestoredLabels(store, clock.instant()).markAsCopy();
+        }
+        RestoreMarks.Restore restore = marks.begin(clock.instant(), random);
+        AccountDirectory directory = store.accounts().directory();
+        // After a recovery, only a pass can tell the operator since when mail is lost.
+        if (!lost.isBackup()
+                || directory
+                        .page(Optional.empty(), LifeLimits.RENEWED_AT_START + 1)
+                        .next()
+                        .isEmpty()) {
+            List<Instant> kept = new ArrayList<>();
+            renewals(marks, restore)
+                    .renewAll(
+                            directory,
+                            threads,
+                            LifeLimits.ACCOUNTS_AT_ONCE,
+                            (_, it) -> kept.add(it.lastKept().orElse(Instant.EPOCH)));
+            log.atWarn()
+                    .addKeyValue("accounts", kept.size())
+                    .addKeyValue(
+                            "after",
+                            kept.stream().max(Comparator.naturalOrder()).orElse(Instant.EPOCH))
+                    .log("Changes are lost; all mailboxes have a new UIDVALIDITY");
+        }
+        lost.forget();
+    }
+
+    private Renewals renewals(RestoreMarks marks, RestoreMarks.Restore restore) {
+        return new Renewals(
+                store,
+                marks,
+                restore,
+                store.accountLog().loadedRows(),
+                Renewals.owners(store, threads, clock, random),
+                LifeLimits.ACCOUNTS_AT_ONCE);
     }
 }

@@ -29,7 +29,7 @@ public record ClusterTopic(
         implements Topic {
     public static final Commands<ClusterTopic> COMMANDS =
             new Commands<>(
-                    List.of(ShowCluster.class),
+                    List.of(AdoptStore.class, ShowCluster.class),
                     Map.of("cluster", "Shows the state of the cluster."));
 
     public static ClusterTopic of(

@@ -1,6 +1,9 @@
 package io.culver.node.domain;
 
+import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.ledger.DomainSettings;
+import io.culver.accounts.hosting.ledger.Ledger;
+import io.culver.mailbox.work.Step;
 import io.culver.model.DomainName;
 import io.culver.model.Release;
 import io.culver.node.account.QuotaAmount;
@@ -20,7 +23,7 @@ import java.util.Optional;
         name = "domain add",
         right = Right.SYSTEM,
         needs = Release.V0_3,
-        takesLong = true,
+        task = true,
         text = {
             "Adds a domain, with a standard quota for its accounts and limits for all of them.",
             "Its existing accounts must be within the limits. The first domain that is added takes longer, as all accounts are indexed. An interrupted command can be run again."
@@ -38,10 +41,33 @@ public record AddDomain(
         @Argument(option = "--max-accounts", label = "COUNT", text = DomainChange.MAX_ACCOUNTS)
                 Optional<QuotaAmount> maxAccounts,
         @Argument(option = "--max-storage", label = "OCTETS", text = DomainChange.MAX_STORAGE)
-                Optional<QuotaAmount> maxStorage)
+                Optional<QuotaAmount> maxStorage,
+        @Argument(option = "--background", text = Operation.BACKGROUND) boolean background)
         implements Warns, Operation<DomainTopic, Domain> {
     public AddDomain {
         var _ = DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage);
+    }
+
+    /** A call that is no task. */
+    public AddDomain(
+            DomainName domain,
+            Optional<String> displayName,
+            Optional<QuotaAmount> storage,
+            Optional<QuotaAmount> messages,
+            Optional<QuotaAmount> mailboxes,
+            Optional<QuotaAmount> maxAccounts,
+            Optional<QuotaAmount> maxStorage) {
+        this(domain, displayName, storage, messages, mailboxes, maxAccounts, maxStorage, false);
+    }
+
+    @Override
+    public boolean isTask() {
+        return background;
+    }
+
+    @Override
+    public Release needs() {
+        return background ? Release.V0_4 : Release.V0_3;
     }
 
     @Override
@@ -59,7 +85,21 @@ public record AddDomain(
         DomainSettings settings =
                 DomainChange.of(displayName, storage, messages, mailboxes, maxAccounts, maxStorage)
                         .applyTo(DomainSettings.NONE);
-        return Domain.of(domain, on.topic().domains().add(domain, settings), on);
+        HostedDomains domains = on.topic().domains();
+        // The resume point says that an earlier attempt has begun to add it.
+        Ledger added =
+                on.task()
+                        .kept(Done.class)
+                        .flatMap(_ -> domains.find(domain))
+                        .orElseGet(() ->
+                                domains.add(
+                                        domain,
+                                        settings,
+                                        () -> {
+                                            on.task().keep(new Done());
+                                            Step.giveWay();
+                                        }));
+        return Domain.of(domain, added, on);
     }
 
     @Override

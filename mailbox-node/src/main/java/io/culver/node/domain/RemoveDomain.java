@@ -13,7 +13,7 @@ import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.Receivers;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
 /** Deletes no account. */
 @Description(
@@ -45,7 +45,7 @@ public record RemoveDomain(
         // First, or they would get the events of the domain's next owner.
         Receivers receivers = on.topic().receivers();
         List<EventReceiver.Name> own =
-                receivers.names(it -> it.name().domain().equals(Optional.of(domain)));
+                receivers.of(Set.of(domain)).stream().map(EventReceiver::name).toList();
         own.forEach(receivers::remove);
         return new Removed(
                 on.topic().domains().remove(domain),

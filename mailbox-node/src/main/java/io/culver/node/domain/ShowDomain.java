@@ -14,10 +14,10 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventReceiver;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads all administrators, but no account. */
+/** Reads nothing of other domains. */
 @Description(
         name = "domain show",
         right = Right.LOOKUP,
@@ -45,11 +45,8 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
         return new Shown(
                 Domain.of(domain, ledger, on),
                 on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
-                on
-                        .topic()
-                        .receivers()
-                        .names(it -> it.name().domain().equals(Optional.of(domain)))
-                        .stream()
+                on.topic().receivers().of(Set.of(domain)).stream()
+                        .map(EventReceiver::name)
                         .map(EventReceiver.Name::value)
                         .toList());
     }

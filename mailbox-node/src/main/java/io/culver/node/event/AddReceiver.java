@@ -13,17 +13,20 @@ import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.Receivers;
+import io.culver.node.walk.WalkPosition;
+import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The secret is returned only here. */
+/** The secret is returned only here, or in the result of its task. */
 @Description(
         name = "receiver add",
         right = Right.CONTENT,
         needs = Release.V0_3,
-        takesLong = true,
+        task = true,
         text = {
             "Adds a program that gets events: by signed calls to its address, or else by event follow.",
             "It gets the events of all changes that begin after this command has ended."
@@ -39,13 +42,33 @@ public record AddReceiver(
                                 "Only these kinds: arrived, flagged, copied, moved, deleted, quota, alarm.")
                 List<EventKind> kinds,
         @Argument(option = "--address", label = "URL", text = "Where events are posted.")
-                Optional<ReceiverAddress> address)
+                Optional<ReceiverAddress> address,
+        @Argument(option = "--background", text = Operation.BACKGROUND) boolean background)
         implements Operation<EventTopic, AddReceiver.Added> {
     public AddReceiver {
         if (kinds.contains(EventKind.LOST)) {
             throw new IllegalArgumentException(
                     "the kind lost cannot be chosen: every receiver gets it");
         }
+    }
+
+    /** A call that is no task. */
+    public AddReceiver(
+            ReceiverName name,
+            Optional<DomainName> domain,
+            List<EventKind> kinds,
+            Optional<ReceiverAddress> address) {
+        this(name, domain, kinds, address, false);
+    }
+
+    @Override
+    public boolean isTask() {
+        return background;
+    }
+
+    @Override
+    public Release needs() {
+        return background ? Release.V0_4 : Release.V0_3;
     }
 
     /**
@@ -67,16 +90,28 @@ public record AddReceiver(
                 kinds.isEmpty()
                         ? EnumSet.complementOf(EnumSet.of(EventKind.LOST))
                         : Set.copyOf(kinds);
+        Receivers receivers = on.topic().receivers();
+        Optional<URI> uri = address.map(ReceiverAddress::uri);
+        var owner = on.caller().name().map(it -> new EventReceiver.Owner(on.caller().key(), it));
+        // The resume point says that the name was free when an earlier attempt began.
+        Optional<EventReceiver> earlier =
+                on.task()
+                        .kept(WalkPosition.class)
+                        .flatMap(_ -> receivers.find(name.in(domain)))
+                        .filter(it ->
+                                it.owner().equals(owner)
+                                        && it.address().equals(uri)
+                                        && it.kinds().equals(wanted)
+                                        && !it.isRemoved());
+        earlier.ifPresent(receivers::awaitNotice);
         EventReceiver added =
-                on.topic()
-                        .receivers()
-                        .add(
+                earlier.orElseGet(() ->
+                        receivers.add(
                                 name.in(domain),
                                 wanted,
-                                address.map(ReceiverAddress::uri),
-                                on.caller()
-                                        .name()
-                                        .map(it -> new EventReceiver.Owner(on.caller().key(), it)));
+                                uri,
+                                owner,
+                                () -> on.topic().naming().run(domain, on.task())));
         return new Added(address.map(_ -> SignedCall.secret(added.key())));
     }
 

@@ -11,11 +11,20 @@ import io.culver.node.api.Topic;
 import io.culver.node.event.feed.EventEnvironment;
 import io.culver.node.event.feed.Feeds;
 import io.culver.node.event.feed.Receivers;
+import io.culver.node.event.position.SharedPositions;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.WalkTopic;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Events and their receivers. */
-public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, AccountOwners owners)
+public record EventTopic(
+        Feeds feeds,
+        Receivers receivers,
+        Webhooks webhooks,
+        AccountOwners owners,
+        NameRecording naming)
         implements Topic {
     public static final Commands<EventTopic> COMMANDS =
             new Commands<>(
@@ -31,7 +40,12 @@ public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, Ac
                             "receiver", "Adds and removes the programs that get events.",
                             "event", "Shows what happens in accounts, for programs."));
 
+    /** For the only node. */
     public static EventTopic of(MailboxService core, OutsideAddresses outside) {
+        return of(core, outside, WalkTopic.of(core, Optional.empty()).accounts());
+    }
+
+    public static EventTopic of(MailboxService core, OutsideAddresses outside, AllAccounts all) {
         NodeEnvironment node = core.node();
         Store store = core.mail().store();
         var environment =
@@ -39,6 +53,8 @@ public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, Ac
                         core.mail().owners(),
                         store.messages(),
                         store.positions(),
+                        new SharedPositions(
+                                store.positions().shared(), node.clock(), node.random()),
                         core.accounts().store().registry(),
                         core.secrets(),
                         core.accounts().names(),
@@ -58,7 +74,8 @@ public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, Ac
                 feeds,
                 new Receivers(environment, feeds),
                 new Webhooks(outside, core.threads(), node.clock()),
-                core.mail().owners());
+                core.mail().owners(),
+                new NameRecording(core.accounts().names(), core.accounts().domains().index(), all));
     }
 
     @Override
@@ -68,7 +85,7 @@ public record EventTopic(Feeds feeds, Receivers receivers, Webhooks webhooks, Ac
 
     @Override
     public List<Round> rounds() {
-        return List.of(feeds.round());
+        return feeds.rounds();
     }
 
     @Override

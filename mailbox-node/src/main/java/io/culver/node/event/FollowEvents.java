@@ -10,7 +10,9 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.event.domain.AccountShare;
 import io.culver.node.event.feed.EventBatch;
+import io.culver.node.event.feed.EventLimits;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,8 +29,27 @@ import java.util.function.Consumer;
         })
 public record FollowEvents(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
-        @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)
+        @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain,
+        @Argument(
+                        option = "--share",
+                        label = "N/COUNT",
+                        text =
+                                "Only this share of the accounts, such as 2/8. Follow each share once.")
+                Optional<String> share)
         implements Operation<EventTopic, FollowEvents.Batch> {
+    public FollowEvents {
+        var _ = accounts(share);
+    }
+
+    /** For all accounts. */
+    public FollowEvents(ReceiverName name, Optional<DomainName> domain) {
+        this(name, domain, Optional.empty());
+    }
+
+    private static AccountShare accounts(Optional<String> share) {
+        return share.map(it -> AccountShare.parse(it, EventLimits.SHARES)).orElse(AccountShare.ALL);
+    }
+
     /**
      * One line of the stream.
      *
@@ -54,6 +75,7 @@ public record FollowEvents(
                 .receivers()
                 .follow(
                         name.in(domain),
+                        accounts(share),
                         batch -> progress.accept(batch.map(FollowEvents::of).orElse(empty)));
         return empty;
     }

@@ -17,10 +17,8 @@ import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.feed.AccountEvent;
 import io.culver.node.event.feed.EventPage;
-import io.culver.node.event.feed.EventSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -69,17 +67,11 @@ public record ListEvents(
     @Override
     public Page run(Call<EventTopic> on) {
         DirectoryEntry entry = on.accounts().names().entry(account);
-        EventSource source = on.topic().receivers().source(alarms);
+
         LogPosition from =
                 after.map(ListEvents::position)
                         .orElse(LogPosition.after(new ModSeq(since.orElse(0L))));
-        EventPage page =
-                source.read(
-                        entry.account(),
-                        from,
-                        Set.of(EventKind.values()),
-                        pageSize(),
-                        Optional.empty());
+        EventPage page = on.topic().receivers().read(entry.account(), alarms, from, pageSize());
         LogPosition end = page.end();
         if (from.known().isAfter(end.known())) {
             throw new MailException(

@@ -2,28 +2,41 @@ package io.culver.node.event;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
 import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.Receivers;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** There are few, so it has no pages. */
+/** Without a limit it returns all, as version 0.3 does. */
 @Description(
         name = "receiver list",
         right = Right.CONTENT,
         reads = true,
         limitsItself = true,
         text = "Lists the receivers of events.")
-public record ListReceivers() implements Operation<EventTopic, ListReceivers.All> {
+public record ListReceivers(
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(
+                        isInCommand = false,
+                        text = "The most domains of a page: 1 to 1000, and all if it is absent.")
+                Optional<Integer> limit)
+        implements Operation<EventTopic, ListReceivers.All>, Paged {
+    public ListReceivers() {
+        this(Optional.empty(), Optional.empty());
+    }
+
     /**
      * One receiver.
      *
@@ -62,8 +75,8 @@ public record ListReceivers() implements Operation<EventTopic, ListReceivers.All
         }
     }
 
-    /** In the order of their names. */
-    public record All(List<Listed> receivers) {}
+    /** Each page is in the order of their names. */
+    public record All(List<Listed> receivers, Optional<String> next) {}
 
     @Override
     public Audit audit() {
@@ -72,15 +85,17 @@ public record ListReceivers() implements Operation<EventTopic, ListReceivers.All
 
     @Override
     public All run(Call<EventTopic> on) {
+        Receivers receivers = on.topic().receivers();
+        if (!on.caller().hasAllDomains()) {
+            return new All(
+                    receivers.of(on.caller().domains()).stream().map(Listed::of).toList(),
+                    Optional.empty());
+        }
+        int most = limit.isPresent() ? pageSize() : Integer.MAX_VALUE;
+        List<DomainName> domains = receivers.domains(after.orElse("")).limit(most).toList();
         return new All(
-                on.topic().receivers().all().stream()
-                        .filter(it ->
-                                it.name()
-                                        .domain()
-                                        .map(on.caller()::has)
-                                        .orElse(on.caller().hasAllDomains()))
-                        .map(Listed::of)
-                        .toList());
+                receivers.page(after.isEmpty(), domains).stream().map(Listed::of).toList(),
+                domains.size() < most ? Optional.empty() : Optional.of(domains.getLast().value()));
     }
 
     @Override

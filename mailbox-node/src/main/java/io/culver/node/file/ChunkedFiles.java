@@ -1,7 +1,9 @@
 package io.culver.node.file;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.model.BlobId;
 import io.culver.model.DomainName;
@@ -10,6 +12,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Right;
+import io.culver.node.api.SlicedTable;
 import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Table;
@@ -21,11 +24,16 @@ import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Files as encrypted chunks in the blob store, each with a row in the registry. */
@@ -46,13 +54,21 @@ public final class ChunkedFiles implements StoredFiles {
             Instant expires,
             List<DomainName> domains) {}
 
-    private final Table<Row> rows;
+    /** The names of the files of a caller other than the operator, and maybe of deleted ones. */
+    public record Owned(List<String> files) {}
+
+    private static final String OWNED = "list";
+
+    private final Registry registry;
+    private final SlicedTable<Row> rows;
     private final BlobStore blobs;
     private final Clock clock;
     private final RandomGenerator random;
 
-    ChunkedFiles(Registry registry, BlobStore blobs, Clock clock, RandomGenerator random) {
-        this.rows = new Table<>(registry, "file", Row.class);
+    ChunkedFiles(
+            Registry registry, Peers peers, BlobStore blobs, Clock clock, RandomGenerator random) {
+        this.rows = new SlicedTable<>("file", it -> new Table<>(registry, it, Row.class), peers);
+        this.registry = registry;
         this.blobs = blobs;
         this.clock = clock;
         this.random = random;
@@ -60,12 +76,8 @@ public final class ChunkedFiles implements StoredFiles {
 
     @Override
     public Writer create(Caller owner, String name, Set<DomainName> domains) {
-        List<Row> own =
-                rows.all().stream()
-                        .map(Map.Entry::getValue)
-                        .filter(it -> it.owner().equals(owner.key()))
-                        .toList();
-        if (own.size() >= FileLimits.FILES && !owner.isOperator()) {
+        Collection<Row> own = listed(owner.key()).values();
+        if (own.size() >= FileLimits.FILES) {
             throw new MailException(
                     MailError.LIMIT, "too many files are stored: use file delete or file clear");
         }
@@ -143,23 +155,70 @@ public final class ChunkedFiles implements StoredFiles {
     }
 
     private void delete(String name) {
-        rows.find(name).ifPresent(row -> blobs.delete(FileCipher.blob(name), row.chunks()));
+        Optional<Row> row = rows.find(name);
+        row.ifPresent(it -> blobs.delete(FileCipher.blob(name), it.chunks()));
         rows.delete(name);
+        row.ifPresent(it -> changeList(it.owner(), names -> names.remove(name)));
+    }
+
+    private Table<Owned> listOf(String owner) {
+        return new Table<>(registry, "files-of " + owner, Owned.class);
+    }
+
+    /** The files in a caller's list, by the names of their rows. */
+    private Map<String, Row> listed(String owner) {
+        Map<String, Row> found = new HashMap<>();
+        var _ = listOf(owner).deleteIfDamaged(OWNED);
+        for (String name : listOf(owner).find(OWNED).map(Owned::files).orElse(List.of())) {
+            rows.findIfSound(name)
+                    .ifPresentOrElse(
+                            it -> found.put(name, it),
+                            () -> changeList(owner, names -> names.remove(name)));
+        }
+        return found;
+    }
+
+    /** The operator may have any number of files, and so has no list. */
+    private void changeList(String owner, Consumer<Set<String>> change) {
+        if (!owner.equals(Caller.OPERATOR.key())) {
+            var _ =
+                    listOf(owner)
+                            .update(
+                                    OWNED,
+                                    row -> {
+                                        Set<String> names =
+                                                new TreeSet<>(
+                                                        row.map(Owned::files).orElse(List.of()));
+                                        change.accept(names);
+                                        return names.isEmpty()
+                                                ? Optional.empty()
+                                                : Optional.of(new Owned(List.copyOf(names)));
+                                    });
+        }
     }
 
     /** Returns the number of files that the caller had. */
     int deleteAll(Caller owner) {
-        var own =
-                rows.all().stream()
-                        .filter(it -> it.getValue().owner().equals(owner.key()))
-                        .toList();
-        own.forEach(it -> delete(it.getKey()));
+        Set<String> own = new HashSet<>(listed(owner.key()).keySet());
+        (owner.isOperator() ? rows.stream() : rows.unsliced().stream())
+                .filter(it -> it.getValue().owner().equals(owner.key()))
+                .forEach(it -> own.add(it.getKey()));
+        own.forEach(this::delete);
         return own.size();
     }
 
-    /** Deletes the files that have expired. */
-    void sweep() {
-        rows.all().stream()
+    /**
+     * Deletes the files of a slice that have expired. The last slice includes those of version 0.3.
+     */
+    void sweep(DirectorySlice slice) {
+        sweep(rows.slice(slice));
+        if (slice.equals(DirectorySlice.ALL.getLast())) {
+            sweep(rows.unsliced());
+        }
+    }
+
+    private void sweep(Table<Row> table) {
+        table.stream()
                 .filter(it -> it.getValue().expires().isBefore(clock.instant()))
                 .forEach(it -> delete(it.getKey()));
     }
@@ -220,7 +279,10 @@ public final class ChunkedFiles implements StoredFiles {
                             octets,
                             clock.instant().plus(FileLimits.AGE),
                             domains);
-            var _ = rows.update(cipher.name(), _ -> Optional.of(row));
+            rows.put(cipher.name(), row);
+            if (chunks == 0) {
+                changeList(owner, names -> names.add(cipher.name()));
+            }
         }
 
         @Override

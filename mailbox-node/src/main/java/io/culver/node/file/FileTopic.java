@@ -1,5 +1,6 @@
 package io.culver.node.file;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
 import io.culver.node.api.Commands;
@@ -20,6 +21,7 @@ public record FileTopic(ChunkedFiles files) implements Topic {
         return new FileTopic(
                 new ChunkedFiles(
                         core.accounts().store().registry(),
+                        core.node().peers(),
                         core.mail().store().blobs().uncached(),
                         core.node().clock(),
                         core.node().random()));
@@ -28,6 +30,11 @@ public record FileTopic(ChunkedFiles files) implements Topic {
     @Override
     public List<Round> rounds() {
         Duration hour = Duration.ofHours(1);
-        return List.of(Round.every(hour, "files", _ -> files.sweep()).firstAfter(hour));
+        return List.of(
+                Round.every(
+                                hour,
+                                "files",
+                                pass -> pass.forEachOwn(DirectorySlice.ALL, files::sweep))
+                        .firstAfter(hour));
     }
 }

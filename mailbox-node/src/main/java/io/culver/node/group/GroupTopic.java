@@ -1,15 +1,33 @@
 package io.culver.node.group;
 
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.round.Round;
 import io.culver.node.access.Access;
 import io.culver.node.api.Commands;
+import io.culver.node.api.ListIndex;
 import io.culver.node.api.Topic;
 import java.util.List;
 import java.util.Map;
 
 /** Groups of users. */
-public record GroupTopic(Access access) implements Topic {
+public record GroupTopic(Access access, ListIndex index) implements Topic {
     public static final Commands<GroupTopic> COMMANDS =
             new Commands<>(
                     List.of(AddToGroup.class, ListGroups.class, RemoveFromGroup.class),
                     Map.of("group", "Manages groups of users, with which mailboxes are shared."));
+
+    public static GroupTopic of(MailboxService core, Access access) {
+        return new GroupTopic(
+                access,
+                new ListIndex(
+                        "group-index",
+                        core.accounts().store().registry(),
+                        core.node().peers(),
+                        core.accounts().accounts().groups()::fillIndex));
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(index.round());
+    }
 }

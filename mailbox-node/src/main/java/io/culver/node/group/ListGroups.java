@@ -1,6 +1,7 @@
 package io.culver.node.group;
 
 import io.culver.accounts.directory.Groups;
+import io.culver.accounts.store.NameList;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.access.Access;
@@ -12,9 +13,11 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** A group belongs to the domain after its @. One that does not exist has no users. */
 @Description(
@@ -49,8 +52,32 @@ public record ListGroups(
                     groups.users(group.get()).stream().filter(isWanted).limit(pageSize()).toList();
             return new Page(List.of(), users, next(users));
         }
-        List<GroupName> page = groups.list(it -> isWanted.test(it.identifier()), pageSize());
+        List<GroupName> page =
+                candidates(on)
+                        .filter(it -> access.has(on.caller(), it.identifier()))
+                        .filter(groups::isListed)
+                        .limit(pageSize())
+                        .toList();
         return new Page(page, List.of(), next(page.stream().map(GroupName::identifier).toList()));
+    }
+
+    private Stream<GroupName> candidates(Call<GroupTopic> on) {
+        Groups groups = on.accounts().groups();
+        String last =
+                after.map(it -> it.replaceFirst("^\\$", "")).orElse(""); // it is an identifier
+        if (!on.topic().index().isComplete()) {
+            return groups.everyName().filter(it -> NameList.ORDER.compare(it.value(), last) > 0);
+        }
+        if (on.caller().hasAllDomains()) {
+            return groups.index().after(last).map(GroupName::new);
+        }
+        List<NameList> lists = new ArrayList<>();
+        on.caller().domains().forEach(it -> lists.add(groups.indexOf(Optional.of(it))));
+        boolean hasDefaultDomain = on.topic().access().has(on.caller(), new LoginName("any"));
+        if (hasDefaultDomain) {
+            lists.add(groups.indexOf(Optional.empty()));
+        }
+        return NameList.merged(lists, last).map(GroupName::new);
     }
 
     private Optional<String> next(List<LoginName> page) {

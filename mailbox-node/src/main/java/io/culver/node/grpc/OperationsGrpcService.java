@@ -177,7 +177,13 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
         if (request.getAsTask() && operation.isTask()) {
             return RunResponse.newBuilder().setTask(tasks.queue(operation, caller)).build();
         }
-        Consumer<Record> progress = it -> out.accept(progress(call, operation, it, caller));
+        Consumer<Record> progress =
+                it -> {
+                    RunResponse response = progress(call, operation, it, caller);
+                    synchronized (out) { // a stream of events reports from many threads
+                        out.accept(response);
+                    }
+                };
         boolean isEarlier = IS_EARLIER.get() && caller.isOperator();
         Record result =
                 isEarlier

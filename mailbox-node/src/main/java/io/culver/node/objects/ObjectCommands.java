@@ -13,7 +13,9 @@ import io.culver.node.objects.move.LocationCounts;
 import io.culver.node.objects.move.Mover;
 import io.culver.node.objects.move.MoverPorts;
 import io.culver.node.objects.move.Returner;
+import io.culver.node.objects.move.SharedVisits;
 import io.culver.node.objects.move.Tally;
+import io.culver.node.walk.NodeJobs;
 import io.culver.storage.bucket.Bucket;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;
@@ -40,7 +42,8 @@ public final class ObjectCommands {
 
     private final ObjectEnvironment environment;
     private final MoverPorts ports;
-    private final Mover mover;
+    private final SharedVisits moves;
+    private final SharedVisits returns;
     private final Returner returner;
     private final AccountDirectory directory;
 
@@ -49,10 +52,17 @@ public final class ObjectCommands {
             MoverPorts ports,
             Mover mover,
             Returner returner,
-            AccountDirectory directory) {
+            AccountDirectory directory,
+            NodeJobs jobs) {
         this.environment = environment;
         this.ports = ports;
-        this.mover = mover;
+        moves = new SharedVisits("move-objects", jobs, environment.meters(), mover::visitNow);
+        returns =
+                new SharedVisits(
+                        "return-objects",
+                        jobs,
+                        environment.meters(),
+                        (account, _, tally) -> returner.visit(account, tally));
         this.returner = returner;
         this.directory = directory;
     }
@@ -82,8 +92,7 @@ public final class ObjectCommands {
                                 MailError.CANNOT,
                                 "a return has not ended: run 'culver objects return' again, or give it up by 'culver objects adopt'");
                     }
-                    new CommandRetries(environment, tally)
-                            .run(each(accounts), it -> mover.visitNow(it, begun, tally));
+                    new CommandRetries(environment, tally).run(each(accounts), moves, begun);
                     if (accounts.isEmpty() && tally.count(Tally.Kind.FREED) > 0) {
                         environment.store().blobs().freeDisk();
                     }
@@ -103,7 +112,8 @@ public final class ObjectCommands {
                         new CommandRetries(environment, tally)
                                 .run(
                                         environment.records()::forEachAccount,
-                                        it -> returner.visit(it, tally));
+                                        returns,
+                                        environment.now());
                     } catch (MailException e) {
                         throw environment
                                 .watch()

@@ -18,6 +18,7 @@ import io.culver.node.objects.move.Mover;
 import io.culver.node.objects.move.MoverPorts;
 import io.culver.node.objects.move.Returner;
 import io.culver.node.objects.read.ObjectReaders;
+import io.culver.node.walk.NodeJobs;
 import io.culver.storage.UnusableStoreException;
 import io.culver.storage.bucket.BucketException;
 import io.culver.storage.bucket.BucketFault;
@@ -85,7 +86,8 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
      * and belongs to another installation. Any other fault only pauses moving: new mail needs no
      * bucket.
      */
-    public ObjectCommands start(MoverPorts ports, AccountDirectory directory, Rounds rounds) {
+    public ObjectCommands start(
+            MoverPorts ports, AccountDirectory directory, Rounds rounds, NodeJobs jobs) {
         var mover = new Mover(environment, ports, readers.blobs());
         var work = new MoveRounds(environment, mover, new Collector(environment, ports), directory);
         var checked = new CountDownLatch(1);
@@ -111,7 +113,8 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
                 ports,
                 mover,
                 new Returner(environment, ports, readers.blobs()),
-                directory);
+                directory,
+                jobs);
     }
 
     private void refuseForeignBucket(CountDownLatch checked) {

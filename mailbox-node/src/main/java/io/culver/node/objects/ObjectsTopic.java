@@ -10,6 +10,7 @@ import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.objects.access.ObjectEnvironment;
 import io.culver.node.objects.access.ObjectsConfig;
+import io.culver.node.walk.NodeJobs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,7 +32,8 @@ public record ObjectsTopic(Optional<ObjectStorage> storage, Optional<ObjectComma
                             "objects",
                             "Moves old mail to object storage and back, and shows where it is."));
 
-    public static ObjectsTopic of(MailboxService core, Optional<ObjectStorage> storage) {
+    public static ObjectsTopic of(
+            MailboxService core, Optional<ObjectStorage> storage, NodeJobs jobs) {
         MailParts mail = core.mail();
         var ports =
                 new NodeMoverPorts(
@@ -44,18 +46,16 @@ public record ObjectsTopic(Optional<ObjectStorage> storage, Optional<ObjectComma
                 storage,
                 storage.map(it ->
                         it.start(
-                                ports, core.accounts().store().directory(), core.node().rounds())));
+                                ports,
+                                core.accounts().store().directory(),
+                                core.node().rounds(),
+                                jobs)));
     }
 
-    /**
-     * Opens the buckets, through which the core reads. Fails if the store needs one, and none is
-     * configured.
-     */
+    /** Opens the buckets, through which the core reads. */
     public static Optional<ObjectStorage> open(
             Optional<ObjectsConfig> config, Store store, NodeEnvironment node) {
-        if (config.isEmpty()) {
-            ObjectStorage.requireNoneNeeded(store, node.random());
-        }
+
         return config.map(it ->
                         ObjectEnvironment.of(
                                 it,

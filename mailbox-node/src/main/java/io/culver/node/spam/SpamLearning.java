@@ -2,7 +2,6 @@ package io.culver.node.spam;
 
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -81,13 +79,13 @@ public final class SpamLearning implements LogReceiver, AutoCloseable {
     }
 
     @Override
-    public Consumer<Bookmark> beforeCommit(AccountId account, List<Decided> entries) {
+    public Ended beforeCommit(AccountId account, List<Decided> entries) {
         if (entries.stream()
                 .allMatch(it -> Verdict.of(it.before(), it.change(), it.origin()).isEmpty())) {
-            return _ -> {};
+            return (_, _) -> {};
         }
         positions.expect(account, entries.getFirst().before().seq());
-        return base -> senders.committed(account, Optional.of(base));
+        return (base, _) -> senders.committed(account, Optional.of(base));
     }
 
     @Override

@@ -17,15 +17,20 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Shows that this node still works on its tasks, and finds nodes that do not. A node counts as
  * silent if its row has not changed for a time, so the clocks of nodes need not agree. For one
- * thread, except {@link #isValid}.
+ * thread, except {@link #isValid}, {@link #node} and {@link #ofUsers}.
  */
 public final class Heartbeats {
-    /** The row of a node. */
-    public record Beat(long count) {}
+    /**
+     * The row of a node.
+     *
+     * @param ofUsers its tasks from the queues of accounts
+     */
+    public record Beat(long count, Optional<OpenTasks> ofUsers) {}
 
     private record Sighting(long count, Instant since) {}
 
@@ -53,7 +58,7 @@ public final class Heartbeats {
         return home() + process;
     }
 
-    private String home() {
+    private synchronized String home() {
         if (home.isEmpty()) {
             try {
                 if (!Files.exists(file)) {
@@ -68,10 +73,10 @@ public final class Heartbeats {
     }
 
     /** Renews the claims of this node, if that is due. */
-    void renew() {
+    void renew(OpenTasks ofUsers) {
         Instant now = clock.instant();
         if (Duration.between(renewed, now).abs().compareTo(TaskLimits.ROUND) >= 0) {
-            var beat = new Beat(++count);
+            var beat = new Beat(++count, Optional.of(ofUsers));
             var _ = beats.update(node(), _ -> Optional.of(beat));
             renewed = now;
         }
@@ -93,8 +98,9 @@ public final class Heartbeats {
     /** The other nodes with claims that are silent, or that were this one before it started. */
     Set<String> silent(TaskQueue queue) {
         Set<String> claiming =
-                queue.open().stream()
-                        .flatMap(it -> it.node().stream())
+                Stream.concat(
+                                queue.open().stream().flatMap(it -> it.node().stream()),
+                                queue.holders().stream())
                         .filter(it -> !it.equals(node()))
                         .collect(Collectors.toSet());
         others.keySet().retainAll(claiming);
@@ -122,5 +128,12 @@ public final class Heartbeats {
         });
         claiming.stream().filter(counts::containsKey).forEach(beats::delete);
         return claiming;
+    }
+
+    /** The tasks of users that the other holders have last reported. */
+    Stream<OpenTasks> ofUsers(TaskQueue queue) {
+        return queue.holders().stream()
+                .filter(it -> !it.equals(node()))
+                .flatMap(it -> beats.findIfSound(it).flatMap(Beat::ofUsers).stream());
     }
 }

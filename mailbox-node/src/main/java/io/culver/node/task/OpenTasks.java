@@ -6,4 +6,8 @@ public record OpenTasks(long running, long waiting) {
         return new OpenTasks(
                 queue.count(it -> it.node().isPresent()), queue.count(it -> it.node().isEmpty()));
     }
+
+    OpenTasks plus(OpenTasks other) {
+        return new OpenTasks(running + other.running, waiting + other.waiting);
+    }
 }

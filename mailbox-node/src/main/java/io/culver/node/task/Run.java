@@ -111,7 +111,9 @@ final class Run implements Continuation {
             end(TaskState.CANCELLED, Optional.empty());
         } else {
             var _ = rows.change(entry.number(), ifHeld(TaskRow::released));
-            var _ = rows.changeQueue(it -> it.assign(entry, Optional.empty()));
+            var _ =
+                    rows.changeQueueOf(
+                            entry.request().account(), it -> it.assign(entry, Optional.empty()));
         }
     }
 

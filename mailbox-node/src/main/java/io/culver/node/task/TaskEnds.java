@@ -41,7 +41,8 @@ final class TaskEnds {
     Optional<TaskRow> change(TaskRow before, UnaryOperator<TaskRow> change) {
         Optional<TaskRow> after = rows.change(before.number(), change);
         if (after.isPresent() && after.get().state().hasEnded()) {
-            dequeue(before.number());
+            dequeue(Optional.empty(), before.number());
+            before.work().accountId().ifPresent(it -> dequeue(Optional.of(it), before.number()));
             if (!before.state().hasEnded()) {
                 log.atInfo()
                         .addKeyValue("task", before.number())
@@ -54,8 +55,8 @@ final class TaskEnds {
         return after;
     }
 
-    void dequeue(long number) {
-        var _ = rows.changeQueue(it -> it.without(number));
+    void dequeue(Optional<String> account, long number) {
+        var _ = rows.changeQueueOf(account, it -> it.without(number));
     }
 
     List<StoredFile> uploads(TaskRow row) {

@@ -12,8 +12,11 @@ final class TaskLimits {
 
     static final int OPEN_OF_USER = 5;
 
-    /** Those of all users, who must not lock administrators out. */
+    /** Those of all users in the common queue, which they use while a node of 0.3 runs. */
     static final int OPEN_OF_ALL_USERS = OPEN / 2;
+
+    /** Accounts with waiting tasks from which a node starts no more for users. */
+    static final int WAITING_USERS = 100_000;
 
     /** Tasks that run on a node: this many that may take hours, and this many others. */
     static final int RUNNING_IN_LANE = 2;

@@ -3,6 +3,7 @@ package io.culver.node.task;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -10,14 +11,17 @@ import java.util.stream.Stream;
 
 /**
  * The tasks that wait or run, as one row: a single compare-and-set gives a number, finds a
- * repetition, checks the bounds, or claims a task. It is all that an idle node reads.
+ * repetition, checks the bounds, or claims a task. It is all that an idle node reads. The tasks of
+ * a user wait in such a row of their account instead.
  *
  * @param last the latest number
  * @param sections those of {@link TaskRows} that may have rows, ascending
  * @param swept when ended tasks were last deleted
+ * @param holders the nodes that know of tasks in the queues of accounts
  */
-public record TaskQueue(long last, List<Entry> open, List<Long> sections, Instant swept) {
-    static final TaskQueue EMPTY = new TaskQueue(0, List.of(), List.of(), Instant.EPOCH);
+public record TaskQueue(
+        long last, List<Entry> open, List<Long> sections, Instant swept, List<String> holders) {
+    static final TaskQueue EMPTY = new TaskQueue(0, List.of(), List.of(), Instant.EPOCH, List.of());
 
     /**
      * A task that has not ended.
@@ -33,9 +37,20 @@ public record TaskQueue(long last, List<Entry> open, List<Long> sections, Instan
      * @param caller a hash of the caller's key
      * @param isBulk whether it may take hours; such tasks have a lane of their own
      * @param digest a hash of the arguments
+     * @param account the id of the account in whose queue it waits
      */
     public record Request(
-            String operation, String caller, boolean isOfUser, boolean isBulk, String digest) {}
+            String operation,
+            String caller,
+            boolean isOfUser,
+            boolean isBulk,
+            String digest,
+            Optional<String> account) {
+        /** One for the common queue. */
+        Request(String operation, String caller, boolean isOfUser, boolean isBulk, String digest) {
+            this(operation, caller, isOfUser, isBulk, digest, Optional.empty());
+        }
+    }
 
     Optional<Entry> find(Request request) {
         return open.stream().filter(it -> it.request().equals(request)).findFirst();
@@ -47,24 +62,54 @@ public record TaskQueue(long last, List<Entry> open, List<Long> sections, Instan
 
     /** Adds a task unless it is there. Fails with {@code LIMIT}. */
     TaskQueue with(Request request) {
+        return find(request).isPresent() ? this : numbering().with(request, last + 1);
+    }
+
+    /** The same with a number of the common queue. */
+    TaskQueue with(Request request, long number) {
         if (find(request).isPresent()) {
             return this;
         }
         requireRoom(request);
-        var added = new Entry(last + 1, request, Optional.empty(), 0);
+        var added = new Entry(number, request, Optional.empty(), 0);
+        return new TaskQueue(
+                last,
+                Stream.concat(open.stream(), Stream.of(added)).toList(),
+                sections,
+                swept,
+                holders);
+    }
+
+    /** Gives the next number. */
+    TaskQueue numbering() {
         List<Long> more =
-                Stream.concat(sections.stream(), Stream.of(TaskRows.section(added.number())))
+                Stream.concat(sections.stream(), Stream.of(TaskRows.section(last + 1)))
                         .distinct()
                         .toList();
         // A new section makes a sweep due, so that the count of ended tasks stays bounded.
         return new TaskQueue(
-                added.number(),
-                Stream.concat(open.stream(), Stream.of(added)).toList(),
-                more,
-                more.equals(sections) ? swept : Instant.EPOCH);
+                last + 1, open, more, more.equals(sections) ? swept : Instant.EPOCH, holders);
     }
 
-    private void requireRoom(Request request) {
+    TaskQueue withHolder(String node) {
+        return new TaskQueue(
+                last,
+                open,
+                sections,
+                swept,
+                Stream.concat(holders.stream(), Stream.of(node)).distinct().toList());
+    }
+
+    TaskQueue withoutHolders(Collection<String> nodes) {
+        return new TaskQueue(
+                last,
+                open,
+                sections,
+                swept,
+                holders.stream().filter(it -> !nodes.contains(it)).toList());
+    }
+
+    void requireRoom(Request request) {
         int most = request.isOfUser() ? TaskLimits.OPEN_OF_USER : TaskLimits.OPEN_OF_ADMINISTRATOR;
         if (count(it -> it.request().caller().equals(request.caller())) >= most) {
             throw new MailException(
@@ -94,20 +139,25 @@ public record TaskQueue(long last, List<Entry> open, List<Long> sections, Instan
                 last,
                 open.stream().map(it -> it.equals(seen) ? next : it).toList(),
                 sections,
-                swept);
+                swept,
+                holders);
     }
 
     TaskQueue without(long number) {
         return new TaskQueue(
-                last, open.stream().filter(it -> it.number() != number).toList(), sections, swept);
+                last,
+                open.stream().filter(it -> it.number() != number).toList(),
+                sections,
+                swept,
+                holders);
     }
 
     TaskQueue sweptAt(Instant time) {
-        return new TaskQueue(last, open, sections, time);
+        return new TaskQueue(last, open, sections, time, holders);
     }
 
     TaskQueue withoutSection(long section) {
         return new TaskQueue(
-                last, open, sections.stream().filter(it -> it != section).toList(), swept);
+                last, open, sections.stream().filter(it -> it != section).toList(), swept, holders);
     }
 }

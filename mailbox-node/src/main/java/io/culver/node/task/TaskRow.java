@@ -102,7 +102,9 @@ public record TaskRow(
     }
 
     boolean hasSecrets() {
-        return work.hasSecrets() || file().isPresent();
+        return work.hasSecrets()
+                || file().isPresent()
+                || progress.result().filter(it -> it.text().contains("\"secret\":")).isPresent();
     }
 
     boolean isHeldBy(int other) {

@@ -34,6 +34,35 @@ final class TaskRows {
                 .orElseThrow();
     }
 
+    /** The queue of the account with this id, or else the common one. */
+    TaskQueue queueOf(Optional<String> account) {
+        return account.isEmpty()
+                ? queue()
+                : ofAccount(account.get()).findIfSound(QUEUE).orElse(TaskQueue.EMPTY);
+    }
+
+    /** As {@link #changeQueue}. The row of an account exists only while it has tasks. */
+    TaskQueue changeQueueOf(Optional<String> account, UnaryOperator<TaskQueue> change) {
+        return account.isEmpty()
+                ? changeQueue(change)
+                : ofAccount(account.get())
+                        .update(
+                                QUEUE,
+                                row ->
+                                        Optional.of(change.apply(row.orElse(TaskQueue.EMPTY)))
+                                                .filter(it -> !it.open().isEmpty()))
+                        .orElse(TaskQueue.EMPTY);
+    }
+
+    /** Lets the user start tasks again. Those that waited there can only be cancelled. */
+    void deleteQueueIfDamaged(String account) {
+        var _ = ofAccount(account).deleteIfDamaged(QUEUE);
+    }
+
+    private Table<TaskQueue> ofAccount(String id) {
+        return new Table<>(registry, "tasks-of " + id, TaskQueue.class);
+    }
+
     static long section(long number) {
         return number / TaskLimits.SECTION;
     }

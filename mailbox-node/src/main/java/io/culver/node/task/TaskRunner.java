@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,7 +31,8 @@ final class TaskRunner implements AutoCloseable {
     private final Clock clock;
     private final Semaphore woken = new Semaphore(0);
     private final AtomicBoolean isQueueChanged = new AtomicBoolean();
-    private final Map<Long, Run> runs = new HashMap<>();
+    private final Map<Long, Run> runs = new ConcurrentHashMap<>();
+    private final UserQueues users;
 
     /** Since when entries of the queue have been without a row. */
     private final Map<Long, Instant> unwritten = new HashMap<>();
@@ -44,6 +46,28 @@ final class TaskRunner implements AutoCloseable {
         this.heartbeats = heartbeats;
         this.environment = environment;
         this.clock = environment.clock();
+        this.users = new UserQueues(rows, heartbeats);
+    }
+
+    UserQueues users() {
+        return users;
+    }
+
+    /** A user's waiting tasks count as one. */
+    private OpenTasks ofUsers() {
+        return new OpenTasks(
+                runs.values().stream()
+                        .filter(it -> !it.isOver() && it.entry().request().account().isPresent())
+                        .count(),
+                users.size());
+    }
+
+    /** The tasks of all nodes. */
+    OpenTasks open() {
+        TaskQueue queue = rows.queue();
+        return heartbeats
+                .ofUsers(queue)
+                .reduce(OpenTasks.of(queue).plus(ofUsers()), OpenTasks::plus);
     }
 
     /**
@@ -89,10 +113,15 @@ final class TaskRunner implements AutoCloseable {
 
     /** Renews the claims of the tasks that run here, and stores their progress. */
     synchronized void saveRuns() {
-        runs.values().removeIf(Run::isOver);
+        for (Run run : List.copyOf(runs.values())) {
+            if (run.isOver()) {
+                runs.remove(run.entry().number());
+                run.entry().request().account().ifPresent(users::add); // it may have been released
+            }
+        }
         if (!isClosed && !runs.isEmpty()) {
             runs.values().forEach(Run::checkClaim);
-            heartbeats.renew();
+            heartbeats.renew(ofUsers());
             runs.values().forEach(Run::save);
         }
     }
@@ -101,17 +130,25 @@ final class TaskRunner implements AutoCloseable {
     synchronized void claimWaiting() {
         if (!isClosed) {
             queueRead = clock.instant();
-            claimFrom(rows.queue());
-            if (runs.isEmpty()) {
+            TaskQueue queue = rows.queue();
+            Set<String> silent = heartbeats.silent(queue);
+            unwritten.values().removeIf(queueRead.minus(TaskLimits.SWEEP)::isAfter);
+            users.adopt(queue, silent);
+            claimFrom(queue, silent);
+            claimOfUsers();
+            if (runs.values().stream().allMatch(it -> it.entry().request().account().isEmpty())) {
+                users.restIfIdle(queue);
+            }
+            if (users.size() > 0) {
+                heartbeats.renew(ofUsers());
+            } else if (runs.isEmpty()) {
                 heartbeats.rest();
             }
         }
     }
 
     /** Callers with fewer running tasks come first. */
-    private void claimFrom(TaskQueue queue) {
-        Set<String> silent = heartbeats.silent(queue);
-        unwritten.keySet().removeIf(it -> queue.find(it).isEmpty());
+    private void claimFrom(TaskQueue queue, Set<String> silent) {
         Map<String, Integer> running = new HashMap<>();
         List<TaskQueue.Entry> free = new ArrayList<>();
         for (TaskQueue.Entry it : queue.open()) {
@@ -136,18 +173,60 @@ final class TaskRunner implements AutoCloseable {
                             Comparator.comparing(
                                     it -> running.getOrDefault(it.request().caller(), 0)));
             free.remove(next);
-            running.merge(next.request().caller(), 1, Integer::sum);
-            claim(next);
+            if (running.merge(next.request().caller(), 1, Integer::sum) > 1) {
+                claimOfUsers();
+            }
+            if (hasRoomFor(next)) {
+                claim(next);
+            }
         }
+    }
+
+    private void claimOfUsers() {
+        for (int left = users.size(); left > 0 && hasRoom(false); left--) {
+            claimOfUser(users.take());
+        }
+    }
+
+    /** Starts one task of an account, which gets another turn if more of them wait. */
+    private void claimOfUser(String account) {
+        boolean hasMore = true;
+        try {
+            List<TaskQueue.Entry> free =
+                    rows.queueOf(Optional.of(account)).open().stream()
+                            .filter(it ->
+                                    !runs.containsKey(it.number())
+                                            && it.node().filter(this::isOtherHolder).isEmpty())
+                            .toList();
+            for (TaskQueue.Entry it : free) {
+                if (hasRoomFor(it)) {
+                    claim(it);
+                }
+                if (runs.containsKey(it.number())) {
+                    break;
+                }
+            }
+            hasMore = free.stream().anyMatch(it -> !runs.containsKey(it.number()));
+        } finally {
+            if (hasMore) {
+                users.add(account);
+            }
+        }
+    }
+
+    /** Reads the holders after the claim, as the node may just have become one. */
+    private boolean isOtherHolder(String node) {
+        return !node.equals(heartbeats.node()) && rows.queue().holders().contains(node);
+    }
+
+    private boolean hasRoom(boolean isBulk) {
+        return runs.values().stream().filter(it -> it.entry().request().isBulk() == isBulk).count()
+                < TaskLimits.RUNNING_IN_LANE;
     }
 
     /** An operation of a later version is left to the nodes that know it. */
     private boolean hasRoomFor(TaskQueue.Entry entry) {
-        long inLane =
-                runs.values().stream()
-                        .filter(it -> it.entry().request().isBulk() == entry.request().isBulk())
-                        .count();
-        return inLane < TaskLimits.RUNNING_IN_LANE
+        return hasRoom(entry.request().isBulk())
                 && environment.dispatcher().named(entry.request().operation()).isPresent();
     }
 
@@ -162,10 +241,10 @@ final class TaskRunner implements AutoCloseable {
         if (isOfOriginal(found.get())) {
             return;
         }
-        heartbeats.renew();
+        heartbeats.renew(ofUsers());
         Optional<String> node = Optional.of(heartbeats.node());
         Optional<TaskQueue.Entry> mine =
-                rows.changeQueue(it -> it.assign(seen, node))
+                rows.changeQueueOf(seen.request().account(), it -> it.assign(seen, node))
                         .find(number)
                         .filter(it -> it.node().equals(node));
         if (mine.isEmpty()) {
@@ -175,7 +254,7 @@ final class TaskRunner implements AutoCloseable {
         Optional<TaskRow> row =
                 rows.change(number, it -> it.claim() < claim ? it.claimed(claim) : it);
         if (row.isEmpty() || row.get().state().hasEnded()) {
-            ends.dequeue(number);
+            ends.dequeue(seen.request().account(), number);
         } else if (row.get().isHeldBy(claim)) {
             var run = new Run(mine.get(), row.get(), rows, ends, heartbeats::isValid, environment);
             runs.put(number, run);
@@ -219,7 +298,7 @@ final class TaskRunner implements AutoCloseable {
                                 Optional.of(failure)))
                 .state()
                 .hasEnded()) {
-            ends.dequeue(entry.number());
+            ends.dequeue(entry.request().account(), entry.number());
         }
     }
 
@@ -229,9 +308,11 @@ final class TaskRunner implements AutoCloseable {
         isClosed = true;
         wake();
         runs.values().forEach(it -> it.stop(Run.Stop.RELEASED));
+        runs.values().forEach(it -> it.entry().request().account().ifPresent(users::add));
         long end = System.nanoTime() + TaskLimits.STOP.toNanos();
         runs.values().removeIf(it -> it.awaitEnd(Duration.ofNanos(end - System.nanoTime())));
         if (runs.isEmpty()) {
+            users.leave();
             heartbeats.rest();
         }
     }

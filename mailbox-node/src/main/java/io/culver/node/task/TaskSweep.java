@@ -32,6 +32,7 @@ final class TaskSweep {
     static void run(TaskRows rows, TaskQueue queue, Instant now) {
         for (long section : queue.sections()) {
             var kept = new AtomicLong(queue.count(it -> TaskRows.section(it.number()) == section));
+            var deleted = new AtomicLong();
             rows.in(section, Long.MAX_VALUE)
                     .forEach(row -> {
                         boolean isCrowdedOut = row.number() <= queue.last() - TaskLimits.KEPT_TASKS;
@@ -39,11 +40,17 @@ final class TaskSweep {
                                 .filter(it -> isCrowdedOut || now.isAfter(it.plus(TaskLimits.KEPT)))
                                 .isPresent()) {
                             rows.delete(row.number());
+                            deleted.incrementAndGet();
                         } else {
                             kept.incrementAndGet();
                         }
                     });
-            if (kept.get() == 0) {
+            // The task of a user has its number before any queue has the task.
+            boolean mayBeNew =
+                    deleted.get() == 0
+                            && !queue.holders().isEmpty()
+                            && section >= TaskRows.section(queue.last() - TaskLimits.KEPT_TASKS);
+            if (kept.get() == 0 && !mayBeNew) {
                 boolean isFull = section < TaskRows.section(queue.last());
                 var _ =
                         rows.changeQueue(it ->

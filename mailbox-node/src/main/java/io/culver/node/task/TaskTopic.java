@@ -56,7 +56,7 @@ public record TaskTopic(
         var ends = new TaskEnds(rows, environment);
         var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
         var runner = new TaskRunner(rows, ends, heartbeats, environment);
-        var tasks = new Tasks(rows, ends, runner);
+        var tasks = new Tasks(rows, ends, runner, node.peers());
         Accounts accounts = core.accounts().accounts();
         accounts.onAccessChange((account, change) -> {
             if (change == AccessChange.DELETED) {
@@ -75,9 +75,9 @@ public record TaskTopic(
         return tasks.start(operation, dispatcher.call(this, caller));
     }
 
-    /** Reads one row. */
+    /** Reads one row, and one of each node with tasks of users. */
     public OpenTasks open() {
-        return OpenTasks.of(rows.queue());
+        return runner.open();
     }
 
     @Override

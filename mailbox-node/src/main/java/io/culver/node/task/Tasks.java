@@ -1,8 +1,10 @@
 package io.culver.node.task;
 
+import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.api.Call;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Field;
@@ -15,6 +17,7 @@ import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
 import io.grpc.Context;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +35,13 @@ final class Tasks {
     private final TaskRows rows;
     private final TaskEnds ends;
     private final TaskRunner runner;
+    private final Peers peers;
 
     /** The number of calls that wait, by the key of their caller. */
     private final Map<String, Integer> waits = new ConcurrentHashMap<>();
 
-    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner) {
+    Tasks(TaskRows rows, TaskEnds ends, TaskRunner runner, Peers peers) {
+        this.peers = peers;
         this.rows = rows;
         this.ends = ends;
         this.runner = runner;
@@ -70,11 +75,14 @@ final class Tasks {
                         TaskArguments.hash(caller.key()),
                         !caller.isAdministrator(),
                         isBulk(operation),
-                        TaskArguments.digest(operation, work, files));
+                        TaskArguments.digest(operation, work, files),
+                        work.accountId().filter(_ -> waitsWithAccount(operation, caller)));
         for (int i = 0; i < ATTEMPTS; i++) {
-            long number =
-                    rows.changeQueue(it -> it.with(request)).find(request).orElseThrow().number();
-            TaskRow row = rows.addIfAbsent(TaskRow.waiting(number, work));
+            TaskRow row =
+                    request.account().isPresent()
+                            ? runner.users().start(request, work)
+                            : startInCommon(request, work);
+            long number = row.number();
             if (!row.state().hasEnded()) {
                 List<StoredFile> needed = ends.uploads(row);
                 TaskArguments.files(operation).stream()
@@ -83,9 +91,20 @@ final class Tasks {
                 runner.wake();
                 return number;
             }
-            ends.dequeue(number);
+            ends.dequeue(request.account(), number);
         }
         throw new MailException(MailError.UNAVAILABLE, "too many changes at once: try again");
+    }
+
+    private boolean waitsWithAccount(Operation<?, ?> operation, Caller caller) {
+        return !caller.isAdministrator()
+                && !isBulk(operation)
+                && peers.before(Release.V0_4).isEmpty();
+    }
+
+    private TaskRow startInCommon(TaskQueue.Request request, TaskRow.Work work) {
+        long number = rows.changeQueue(it -> it.with(request)).find(request).orElseThrow().number();
+        return rows.addIfAbsent(TaskRow.waiting(number, work));
     }
 
     /** Imports, and work on all accounts, must not keep a user's restore waiting. */
@@ -111,7 +130,9 @@ final class Tasks {
 
     /** Cancels the tasks of an account that is being deleted. */
     void cancelAll(AccountId account) {
-        for (TaskQueue.Entry it : rows.queue().open()) {
+        List<TaskQueue.Entry> open = new ArrayList<>(rows.queue().open());
+        open.addAll(rows.queueOf(Optional.of(account.toString())).open());
+        for (TaskQueue.Entry it : open) {
             var _ =
                     rows.find(it.number())
                             .filter(row -> row.work().isFor(account))

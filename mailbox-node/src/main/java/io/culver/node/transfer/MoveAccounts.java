@@ -17,6 +17,8 @@ import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.upkeep.ChosenAccounts;
 import io.culver.node.upkeep.Handled;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
 import io.culver.transfer.grpc.AccountMoves;
 import io.culver.transfer.grpc.RemoteService;
 import io.grpc.ClientInterceptors;
@@ -28,6 +30,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -100,16 +103,14 @@ public record MoveAccounts(
 
     @Override
     public Handled run(Call<TransferTopic> on, Consumer<Handled> progress) {
-        var chosen = new ChosenAccounts(account, all);
+
         var moves = new AccountMoves(OwnService.of(on));
         if (cancel) {
-            return Handled.noting(
-                    chosen,
+            return each(
                     on,
                     progress,
                     (name, _) -> {
                         var _ = moves.cancel(name);
-                        return List.of();
                     });
         }
         ManagedChannel channel = connect(on, target(to.orElseThrow()));
@@ -120,17 +121,17 @@ public record MoveAccounts(
                                     channel,
                                     AdministrationToken.of(token.orElseThrow())
                                             .toClientInterceptor()));
-            return Handled.noting(
-                    chosen,
+            return each(
                     on,
                     progress,
-                    (name, counts) -> {
+                    (name, out) -> {
                         try {
-                            return moves.moveTo(
-                                    other,
-                                    name,
-                                    new AccountMoves.Terms(replace, keepRights),
-                                    it -> counts.accept(it, 0L));
+                            moves.moveTo(
+                                            other,
+                                            name,
+                                            new AccountMoves.Terms(replace, keepRights),
+                                            it -> out.accept(News.counted(it)))
+                                    .forEach(it -> out.accept(News.noted(it)));
                         } catch (StatusRuntimeException e) {
                             throw new MailException(
                                     MailError.CANNOT,
@@ -141,6 +142,23 @@ public record MoveAccounts(
         } finally {
             channel.shutdownNow();
         }
+    }
+
+    /**
+     * Only this node may have a tunnel. One account at a time, so that a failure interrupts no
+     * other move.
+     */
+    private Handled each(
+            Call<TransferTopic> on,
+            Consumer<Handled> progress,
+            BiConsumer<LoginName, Consumer<News>> work) {
+        var job =
+                new AccountJob(
+                        "move",
+                        AccountJob.Kind.WAITING,
+                        1,
+                        (order, out) -> work.accept(order.login().orElseThrow(), out));
+        return Handled.each(new ChosenAccounts(account, all), on, on.topic().all(), job, progress);
     }
 
     /** An administration port has no TLS, so the way to it must not lead through the Internet. */

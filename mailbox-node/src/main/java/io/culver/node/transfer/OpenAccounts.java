@@ -10,9 +10,9 @@ import io.culver.node.api.Continuation;
 import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
+import io.culver.node.api.Relay;
 import io.culver.node.api.Right;
 import io.culver.node.api.WrongUsage;
-import io.culver.node.task.Relay;
 import io.culver.transfer.InvalidInputException;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.migration.FollowedMigrations;
@@ -121,7 +121,7 @@ public record OpenAccounts(
 
     private List<LoginName> recorded(StoredSources sources) {
         try {
-            return sources.accounts();
+            return all ? sources.accounts() : sources.among(accounts);
         } catch (IOException | InvalidInputException e) {
             if (all) {
                 throw new MailException(MailError.CANNOT, String.valueOf(e.getMessage()));

@@ -1,6 +1,7 @@
 package io.culver.node.transfer;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.AccountId;
@@ -9,6 +10,7 @@ import io.culver.model.Secret;
 import io.culver.node.api.Caller;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.PresentNames;
+import io.culver.node.api.SlicedTable;
 import io.culver.node.api.Table;
 import io.culver.node.api.TextForms;
 import io.culver.transfer.migration.FollowSource;
@@ -21,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -36,7 +39,7 @@ public final class StoredSources implements SourceRecords {
      */
     public record Row(LoginName account, Secret text, boolean isOfOperator) {}
 
-    private final Table<Row> rows;
+    private final SlicedTable<Row> rows;
     private final SourceFiles files;
     private final Outside outside;
     private final AccountDirectory directory;
@@ -49,14 +52,17 @@ public final class StoredSources implements SourceRecords {
             Path data,
             OutsideAddresses addresses) {
         this(
-                new Table<>(registry, "import-source", Row.class, secrets, _ -> true),
+                new SlicedTable<>(
+                        "import-source",
+                        it -> new Table<>(registry, it, Row.class, secrets, _ -> true),
+                        secrets.peers()),
                 SourceFiles.in(data),
                 directory,
                 new Outside(addresses, true));
     }
 
     private StoredSources(
-            Table<Row> rows, SourceFiles files, AccountDirectory directory, Outside outside) {
+            SlicedTable<Row> rows, SourceFiles files, AccountDirectory directory, Outside outside) {
         this.rows = rows;
         this.files = files;
         this.directory = directory;
@@ -93,7 +99,7 @@ public final class StoredSources implements SourceRecords {
                         source.account().here(),
                         Secret.of(source.source().record(source.account())),
                         outside.isOperator());
-        var _ = rows.update(account.toString(), _ -> Optional.of(row));
+        rows.put(account.toString(), row);
         files.delete(account);
     }
 
@@ -106,13 +112,26 @@ public final class StoredSources implements SourceRecords {
     /** The accounts that have a record, by their present names. */
     public List<LoginName> accounts() throws IOException {
         Map<AccountId, LoginName> recorded = new HashMap<>(files.accounts());
-        rows.all()
+        rows.stream()
                 .forEach(it ->
                         recorded.put(
                                 new AccountId(UUID.fromString(it.getKey())),
                                 it.getValue().account()));
         return PresentNames.of(recorded, directory).values().stream()
                 .sorted(Comparator.comparing(LoginName::value))
+                .toList();
+    }
+
+    /** Those of these accounts that have a record. */
+    List<LoginName> among(List<LoginName> names) throws IOException {
+        Set<AccountId> local = files.accounts().keySet();
+        return names.stream()
+                .filter(name ->
+                        directory
+                                .find(name)
+                                .map(DirectoryEntry::account)
+                                .filter(it -> local.contains(it) || rows.has(it.toString()))
+                                .isPresent())
                 .toList();
     }
 }

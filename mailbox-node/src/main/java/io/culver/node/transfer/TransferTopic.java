@@ -15,6 +15,7 @@ import io.culver.node.transfer.follow.FollowedAccounts;
 import io.culver.node.transfer.grpc.AccountMovesGrpcService;
 import io.culver.node.transfer.grpc.FollowingGrpcService;
 import io.culver.node.transfer.move.Destination;
+import io.culver.node.walk.AllAccounts;
 import io.culver.sieve.SieveLanguage;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -32,6 +33,7 @@ public record TransferTopic(
         NameForms forms,
         Clock clock,
         RandomGenerator random,
+        AllAccounts all,
         List<BindableService> operatorServices)
         implements Topic {
     public static final Commands<TransferTopic> COMMANDS =
@@ -50,7 +52,8 @@ public record TransferTopic(
             StoredFiles files,
             Surroundings process,
             OutsideAddresses outside,
-            SieveLanguage language) {
+            SieveLanguage language,
+            AllAccounts all) {
         Scratch.clear(process);
         AccountStore store = core.accounts().store();
         return new TransferTopic(
@@ -67,6 +70,7 @@ public record TransferTopic(
                 core.accounts().forms(),
                 core.node().clock(),
                 core.node().random(),
+                all,
                 services(core));
     }
 

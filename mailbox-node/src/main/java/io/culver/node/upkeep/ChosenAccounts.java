@@ -6,21 +6,21 @@ import io.culver.model.MailException;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
 import io.culver.node.api.WrongUsage;
-import java.util.Comparator;
-import java.util.List;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.WalkListener;
+import io.culver.node.walk.WalkPosition;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.JobOrder;
+import io.culver.node.walk.job.News;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-/**
- * One account, or all in the order of their names, so that work on them can resume after a name.
- */
+/** One account, or all. */
 public record ChosenAccounts(Optional<LoginName> account, boolean all) {
     public static final String NAME = "The account's login name.";
     public static final String ALL = "All accounts.";
-
-    /** The directory has no order, so it is read once for each batch of this many names. */
-    private static final int BATCH = 100_000;
 
     public ChosenAccounts {
         if (account.isPresent() == all) {
@@ -32,17 +32,33 @@ public record ChosenAccounts(Optional<LoginName> account, boolean all) {
         return account.map(Audit.of(action)::withAccount).orElse(Audit.of(action));
     }
 
-    /** Of all accounts, those are skipped that are deleted or renamed meanwhile. */
-    public void forEach(Call<?> on, Optional<LoginName> after, Consumer<LoginName> work) {
-        Optional<String> last = after.map(LoginName::value);
-        List<LoginName> names;
-        do {
-            names = next(on, last);
-            for (LoginName name : names) {
-                visit(name, work);
-                last = Optional.of(name.value());
-            }
-        } while (names.size() == BATCH);
+    /** Runs a job for the accounts after a position. */
+    void run(
+            Call<?> on,
+            AllAccounts accounts,
+            AccountJob job,
+            String argument,
+            WalkPosition from,
+            WalkListener listener) {
+        if (account.isEmpty()) {
+            accounts.walk(job, argument, from, listener);
+        } else if (from.equals(WalkPosition.START)) {
+            var totals = new AtomicReference<>(News.NONE);
+            job.run(
+                    new JobOrder(on.accounts().find(account.get()), account, argument),
+                    it -> {
+                        if (!it.counts().isEmpty()) {
+                            totals.set(it);
+                        }
+                        listener.news(
+                                account.get(),
+                                it.note().isPresent() ? it : Objects.requireNonNull(totals.get()));
+                    });
+            listener.ended(
+                    account.get(),
+                    Objects.requireNonNull(totals.get()),
+                    WalkPosition.after(account.get()));
+        }
     }
 
     void visit(LoginName name, Consumer<LoginName> work) {
@@ -53,22 +69,5 @@ public record ChosenAccounts(Optional<LoginName> account, boolean all) {
                 throw e;
             }
         }
-    }
-
-    /** The first names after this one. */
-    private List<LoginName> next(Call<?> on, Optional<String> after) {
-        if (!all) {
-            return account.filter(_ -> after.isEmpty()).stream().toList();
-        }
-        var names = new TreeSet<>(Comparator.comparing(LoginName::value));
-        on.directory()
-                .forEach(it -> {
-                    if (it.login().value().compareTo(after.orElse("")) > 0
-                            && names.add(it.login())
-                            && names.size() > BATCH) {
-                        names.pollLast();
-                    }
-                });
-        return List.copyOf(names);
     }
 }

@@ -1,103 +1,112 @@
 package io.culver.node.upkeep;
 
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.api.Call;
 import io.culver.node.task.Excerpts;
+import io.culver.node.walk.WalkListener;
+import io.culver.node.walk.WalkPosition;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** Sums up a verification, one account after the other, and reports each step. */
-final class Findings {
-
+/**
+ * Sums up a verification, and reports each step. Its jobs count messages, entries and expunged
+ * messages.
+ */
+final class Findings implements WalkListener {
     private final Consumer<Verified> progress;
     private Verified sums;
 
-    /**
-     * @param earlier what an interrupted attempt has reported
-     */
-    Findings(Verified earlier, Consumer<Verified> progress) {
+    /** The following fields are those of this account. */
+    private Optional<LoginName> current = Optional.empty();
+
+    private final List<Verified.Difference> examples = new ArrayList<>();
+    private News counts = News.NONE;
+    private long differences;
+
+    private Findings(Verified earlier, Consumer<Verified> progress) {
         this.sums = earlier;
         this.progress = progress;
     }
 
-    static Verified earlier(Call<UpkeepTopic> on) {
-        return on.task().lastProgress(Verified.class).orElse(Verified.NOTHING);
-    }
-
-    Verified verify(
+    /** A task resumes after the last account that it has finished. */
+    static Verified verify(
             ChosenAccounts chosen,
             Call<UpkeepTopic> on,
-            BiConsumer<AccountId, OfAccount> verification) {
-        chosen.forEach(
+            AccountJob job,
+            String argument,
+            Consumer<Verified> progress) {
+        Verified earlier = on.task().lastProgress(Verified.class).orElse(Verified.NOTHING);
+        var findings = new Findings(earlier, progress);
+        chosen.run(
                 on,
-                sums.finished(),
-                name -> {
-                    var found = new OfAccount(name);
-                    verification.accept(on.accounts().find(name), found);
-                    found.finish();
-                });
-        return sums;
+                on.topic().all(),
+                job,
+                argument,
+                new WalkPosition(earlier.finished(), earlier.position()),
+                findings);
+        return findings.sums;
     }
 
-    /** Receives the findings of one account. */
-    final class OfAccount {
-        private final LoginName account;
-        private final List<Verified.Difference> examples = new ArrayList<>(sums.examples());
-        private long messages;
-        private long entries;
-        private long expunged;
-        private long differences;
+    @Override
+    public void news(LoginName account, News news) {
+        take(account, news);
+        progress.accept(
+                new Verified(
+                        sums.accounts(),
+                        sums.messages(),
+                        sums.differences(),
+                        sums.examples(),
+                        sums.finished(),
+                        step(account, news.note(), false),
+                        sums.position()));
+    }
 
-        private OfAccount(LoginName account) {
-            this.account = account;
-        }
+    @Override
+    public void ended(LoginName account, News totals, WalkPosition position) {
+        take(account, totals);
+        sums =
+                new Verified(
+                        sums.accounts() + 1,
+                        sums.messages() + counts.count(0),
+                        sums.differences() + differences,
+                        Stream.concat(sums.examples().stream(), examples.stream()).toList(),
+                        position.finished(),
+                        step(account, Optional.empty(), true),
+                        position.inSlices());
+        progress.accept(sums);
+    }
 
-        void progress(long messages, long entries, long expunged) {
-            this.messages = messages;
-            this.entries = entries;
-            this.expunged = expunged;
-            report(Optional.empty());
+    private void take(LoginName account, News news) {
+        if (!current.equals(Optional.of(account))) {
+            current = Optional.of(account);
+            examples.clear();
+            counts = News.NONE;
+            differences = 0;
         }
+        if (news.note().isEmpty()) {
+            counts = news;
+            return;
+        }
+        differences++;
+        if (sums.examples().size() + examples.size() < Excerpts.MOST) {
+            examples.add(new Verified.Difference(account, Excerpts.of(news.note().get())));
+        }
+    }
 
-        void difference(String text) {
-            differences++;
-            if (examples.size() < Excerpts.MOST) {
-                examples.add(new Verified.Difference(account, Excerpts.of(text)));
-            }
-            report(Optional.of(text));
-        }
-
-        private void report(Optional<String> found) {
-            progress.accept(
-                    new Verified(
-                            sums.accounts(),
-                            sums.messages(),
-                            sums.differences(),
-                            sums.examples(),
-                            sums.finished(),
-                            step(found, false)));
-        }
-
-        private void finish() {
-            sums =
-                    new Verified(
-                            sums.accounts() + 1,
-                            sums.messages() + messages,
-                            sums.differences() + differences,
-                            List.copyOf(examples),
-                            Optional.of(account),
-                            step(Optional.empty(), true));
-            progress.accept(sums);
-        }
-
-        private Optional<Verified.Step> step(Optional<String> found, boolean ended) {
-            return Optional.of(
-                    new Verified.Step(
-                            account, messages, entries, expunged, differences, found, ended));
-        }
+    private Optional<Verified.Step> step(LoginName account, Optional<String> found, boolean ended) {
+        return Optional.of(
+                new Verified.Step(
+                        account,
+                        counts.count(0),
+                        counts.count(1),
+                        counts.count(2),
+                        differences,
+                        found,
+                        ended));
     }
 }

@@ -4,19 +4,22 @@ import io.culver.model.LoginName;
 import io.culver.node.api.Call;
 import io.culver.node.task.Excerpts;
 import io.culver.node.task.Measurable;
-import io.culver.node.task.Relay;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.WalkListener;
+import io.culver.node.walk.WalkPosition;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The progress and the result of work on the messages of accounts. The sums are those of the
  * finished accounts.
  *
- * @param finished the last account that is finished
+ * @param finished the last account that is finished, if they come in the order of their names
+ * @param position where the work resumes otherwise
  * @param latest the news of the account that is being worked on
  * @param notes the first hundred, each with its account
  */
@@ -25,10 +28,11 @@ public record Handled(
         long messages,
         Optional<LoginName> finished,
         Optional<Step> latest,
-        List<String> notes)
+        List<String> notes,
+        Optional<String> position)
         implements Measurable {
     private static final Handled NOTHING =
-            new Handled(0, 0, Optional.empty(), Optional.empty(), List.of());
+            new Handled(0, 0, Optional.empty(), Optional.empty(), List.of(), Optional.empty());
 
     /**
      * How far one account is.
@@ -37,79 +41,64 @@ public record Handled(
      */
     public record Step(LoginName account, long messages, long total, boolean ended) {}
 
-    /** Works on one account, and reports how many of how many messages are done. */
-    public interface Work {
-        void run(LoginName account, BiConsumer<Long, Long> progress);
-    }
-
-    /** The same, and returns notes for the operator. */
-    public interface NotingWork {
-        List<String> run(LoginName account, BiConsumer<Long, Long> progress);
-    }
-
     /**
-     * Runs the work on another thread, as {@link Relay} does. A task resumes after {@link
-     * #finished}.
+     * Runs a job that counts how many of how many messages are done. A task resumes after the last
+     * account that it has finished.
      */
     public static Handled each(
-            ChosenAccounts chosen, Call<?> on, Consumer<Handled> progress, Work work) {
-        return noting(
-                chosen,
-                on,
-                progress,
-                (name, counts) -> {
-                    work.run(name, counts);
-                    return List.of();
-                });
-    }
-
-    /** As {@link #each}. */
-    public static Handled noting(
-            ChosenAccounts chosen, Call<?> on, Consumer<Handled> progress, NotingWork work) {
+            ChosenAccounts chosen,
+            Call<?> on,
+            AllAccounts all,
+            AccountJob job,
+            Consumer<Handled> progress) {
         Handled earlier = on.task().lastProgress(Handled.class).orElse(NOTHING);
-        return Relay.run(
-                earlier,
-                progress,
-                report -> {
-                    var now = new AtomicReference<>(earlier);
-                    chosen.forEach(
-                            on,
-                            earlier.finished(),
-                            name -> {
-                                now.set(now.get().at(new Step(name, 0, 0, false)));
-                                List<String> noted =
-                                        work.run(
-                                                name,
-                                                (done, total) ->
-                                                        report.accept(
-                                                                now.updateAndGet(it ->
-                                                                        it.at(
-                                                                                new Step(
-                                                                                        name, done,
-                                                                                        total,
-                                                                                        false)))));
-                                report.accept(now.updateAndGet(it -> it.finish(noted)));
-                            });
-                    return now.get();
-                });
+        var sums = new Sums(earlier, progress);
+        chosen.run(
+                on, all, job, "", new WalkPosition(earlier.finished(), earlier.position()), sums);
+        return sums.now;
     }
 
-    private Handled at(Step step) {
-        return new Handled(accounts, messages, finished, Optional.of(step), notes);
-    }
+    private static final class Sums implements WalkListener {
+        private final Consumer<Handled> progress;
+        private final List<String> notes;
+        private Handled now;
 
-    private Handled finish(List<String> noted) {
-        Step last = latest.orElseThrow();
-        return new Handled(
-                accounts + 1,
-                messages + last.messages(),
-                Optional.of(last.account()),
-                Optional.of(new Step(last.account(), last.messages(), last.total(), true)),
-                Stream.concat(
-                                notes.stream(),
-                                noted.stream().map(it -> Excerpts.of(last.account() + ": " + it)))
-                        .limit(Excerpts.MOST)
-                        .toList());
+        Sums(Handled earlier, Consumer<Handled> progress) {
+            this.progress = progress;
+            notes = new ArrayList<>(earlier.notes);
+            now = earlier;
+        }
+
+        @Override
+        public void news(LoginName account, News news) {
+            if (news.note().isEmpty()) {
+                var step = new Step(account, news.count(0), news.count(1), false);
+                progress.accept(
+                        new Handled(
+                                now.accounts,
+                                now.messages,
+                                now.finished,
+                                Optional.of(step),
+                                now.notes,
+                                now.position));
+            } else if (notes.size() < Excerpts.MOST) {
+                notes.add(Excerpts.of(account + ": " + news.note().get()));
+            }
+        }
+
+        @Override
+        public void ended(LoginName account, News totals, WalkPosition position) {
+            var step = new Step(account, totals.count(0), totals.count(1), true);
+            now =
+                    new Handled(
+                            now.accounts + 1,
+                            now.messages + step.messages,
+                            position.finished(),
+                            Optional.of(step),
+                            List.copyOf(notes),
+                            position.inSlices());
+            progress.accept(now);
+        }
     }
 
     /** Of the latest account. */

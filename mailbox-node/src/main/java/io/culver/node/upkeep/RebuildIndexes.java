@@ -8,6 +8,9 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.upkeep.grpc.SearchUpkeep;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -42,8 +45,9 @@ public record RebuildIndexes(
         return Handled.each(
                 new ChosenAccounts(account, all),
                 on,
-                progress,
-                (name, counts) -> on.topic().indexes().rebuild(on.accounts().find(name), counts));
+                on.topic().all(),
+                on.topic().rebuilding(),
+                progress);
     }
 
     @Override
@@ -60,5 +64,16 @@ public record RebuildIndexes(
                                         .formatted(it.account(), it.messages(), it.total()));
                     }
                 });
+    }
+
+    static AccountJob job(SearchUpkeep search) {
+        return new AccountJob(
+                "rebuild-index",
+                AccountJob.Kind.WAITING,
+                UpkeepTopic.INDEXES_AT_ONCE,
+                (order, out) ->
+                        search.rebuild(
+                                order.account(),
+                                (done, total) -> out.accept(News.counted(done, total))));
     }
 }

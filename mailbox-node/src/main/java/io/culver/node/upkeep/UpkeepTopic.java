@@ -2,18 +2,22 @@ package io.culver.node.upkeep;
 
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
-import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.listing.ListingTopic;
 import io.culver.node.upkeep.grpc.SearchUpkeep;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.job.AccountJob;
 import io.culver.proto.routing.Nodes;
 import java.util.List;
 import java.util.Map;
 
 /** The verification of accounts, and their search indexes. */
 public record UpkeepTopic(
-        VerifyAccount verification,
+        AllAccounts all,
+        AccountJob verification,
+        AccountJob indexVerification,
+        AccountJob rebuilding,
         AccountOwners owners,
         SearchUpkeep indexes,
         ListingTopic listing)
@@ -29,12 +33,22 @@ public record UpkeepTopic(
                             "search",
                             "Inspects, rebuilds and verifies the search indexes of accounts."));
 
-    public static UpkeepTopic of(MailboxService core, Nodes search, ListingTopic listing) {
+    /** On each node. A verification has its account on the heap twice. */
+    static final int ACCOUNTS_AT_ONCE = 4;
 
+    /** For each mailbox node. Each keeps a core of a search node busy. */
+    static final int INDEXES_AT_ONCE = 2;
+
+    public static UpkeepTopic of(
+            MailboxService core, Nodes search, ListingTopic listing, AllAccounts all) {
+        var indexes = new SearchUpkeep(search);
         return new UpkeepTopic(
-                core.mail().verification(),
+                all,
+                all.jobs().offer(VerifyAccounts.job(core.mail().verification())),
+                all.jobs().offer(VerifyIndexes.job(indexes)),
+                all.jobs().offer(RebuildIndexes.job(indexes)),
                 core.mail().owners(),
-                new SearchUpkeep(search),
+                indexes,
                 listing);
     }
 }

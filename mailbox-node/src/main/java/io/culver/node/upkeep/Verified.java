@@ -10,7 +10,8 @@ import java.util.function.Function;
  * The progress and the result of a verification. The sums are those of the finished accounts.
  *
  * @param examples the first hundred differences
- * @param finished the last account that is finished
+ * @param finished the last account that is finished, if they come in the order of their names
+ * @param position where the work resumes otherwise
  * @param latest the news of the account that is being verified
  */
 public record Verified(
@@ -19,9 +20,10 @@ public record Verified(
         long differences,
         List<Difference> examples,
         Optional<LoginName> finished,
-        Optional<Step> latest) {
+        Optional<Step> latest,
+        Optional<String> position) {
     static final Verified NOTHING =
-            new Verified(0, 0, 0, List.of(), Optional.empty(), Optional.empty());
+            new Verified(0, 0, 0, List.of(), Optional.empty(), Optional.empty(), Optional.empty());
 
     /** What differs, in one line. */
     public record Difference(LoginName account, String text) {}

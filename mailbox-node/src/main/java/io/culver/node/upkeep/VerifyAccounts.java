@@ -9,6 +9,8 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -47,23 +49,36 @@ public record VerifyAccounts(
 
     @Override
     public Verified run(Call<UpkeepTopic> on, Consumer<Verified> progress) {
-        var verification = on.topic().verification();
-        return new Findings(Findings.earlier(on), progress)
-                .verify(
-                        new ChosenAccounts(account, all),
-                        on,
-                        (id, found) -> verification.verify(id, content, new Listener(found)));
+        return Findings.verify(
+                new ChosenAccounts(account, all),
+                on,
+                on.topic().verification(),
+                Boolean.toString(content),
+                progress);
     }
 
-    private record Listener(Findings.OfAccount found) implements VerifyAccount.Listener {
+    /** Its argument says whether contents are read. */
+    static AccountJob job(VerifyAccount verification) {
+        return new AccountJob(
+                "verify",
+                AccountJob.Kind.STORE,
+                UpkeepTopic.ACCOUNTS_AT_ONCE,
+                (order, out) ->
+                        verification.verify(
+                                order.account(),
+                                Boolean.parseBoolean(order.argument()),
+                                new Listener(out)));
+    }
+
+    private record Listener(Consumer<News> out) implements VerifyAccount.Listener {
         @Override
         public void progress(long entries, long messages) {
-            found.progress(messages, entries, 0);
+            out.accept(News.counted(messages, entries));
         }
 
         @Override
         public void difference(String what) {
-            found.difference(what);
+            out.accept(News.noted(what));
         }
     }
 

@@ -8,8 +8,9 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
-import io.culver.node.task.Relay;
 import io.culver.node.upkeep.grpc.SearchUpkeep;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -44,23 +45,8 @@ public record VerifyIndexes(
 
     @Override
     public Verified run(Call<UpkeepTopic> on, Consumer<Verified> progress) {
-        SearchUpkeep search = on.topic().indexes();
-        Verified earlier = Findings.earlier(on);
-        return Relay.run(
-                earlier,
-                progress,
-                report ->
-                        new Findings(earlier, report)
-                                .verify(
-                                        new ChosenAccounts(account, all),
-                                        on,
-                                        (id, found) ->
-                                                search.verify(
-                                                        id,
-                                                        (messages, expunged) ->
-                                                                found.progress(
-                                                                        messages, 0, expunged),
-                                                        found::difference)));
+        return Findings.verify(
+                new ChosenAccounts(account, all), on, on.topic().indexVerification(), "", progress);
     }
 
     @Override
@@ -69,5 +55,18 @@ public record VerifyIndexes(
                 out,
                 account,
                 it -> it.messages() + " messages, " + it.expunged() + " more that are expunged");
+    }
+
+    static AccountJob job(SearchUpkeep search) {
+        return new AccountJob(
+                "verify-index",
+                AccountJob.Kind.WAITING,
+                UpkeepTopic.INDEXES_AT_ONCE,
+                (order, out) ->
+                        search.verify(
+                                order.account(),
+                                (messages, expunged) ->
+                                        out.accept(News.counted(messages, 0, expunged)),
+                                it -> out.accept(News.noted(it))));
     }
 }

@@ -9,6 +9,7 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.mailbox.peer.Peers;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -38,7 +39,7 @@ class CallersTest {
     private final ManualClock clock = new ManualClock();
     private final RandomGenerator random = new SplittableRandom(1);
     private final Administrators administrators =
-            new Administrators(store.registry(), clock, random);
+            new Administrators(store.registry(), Peers.NONE, clock, random);
     private final ConsoleLogins logins =
             new ConsoleLogins(store.registry(), store.grants(), clock, random);
     private final Callers callers = new Callers(administrators, logins, store.directory());

@@ -89,7 +89,7 @@ final class MergedLog extends ForwardingLog implements LoadedRows {
     }
 
     @Override
-    public void putHead(AccountId account, Head next) {
+    public void putHead(AccountId account, ModSeq found, Head next) {
         write();
         head = next;
     }

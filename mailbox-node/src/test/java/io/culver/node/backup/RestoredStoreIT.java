@@ -10,15 +10,20 @@ import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.contents.AppendMessages;
+import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.contents.DeleteContents;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
 import io.culver.mailbox.owner.OwnerMetrics;
+import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
+import io.culver.mailbox.upkeep.VerifyAccount;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.AccountId;
 import io.culver.model.Attempt;
@@ -36,6 +41,8 @@ import io.culver.storage.cassandra.ClusterSurvey;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -45,10 +52,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -154,7 +163,7 @@ class RestoredStoreIT {
                         begun,
                         Runnable::run,
                         Clock.systemUTC(),
-                        new Random(1))
+                        new Random())
                 .repairAll(
                         deletions,
                         new RestoredStore.Listener() {
@@ -189,7 +198,8 @@ class RestoredStoreIT {
         Head newest = head();
         assertTrue(newest.floor().isAfter(before.seq()));
         // The replica that has the newest checkpoint has missed the commits before it.
-        target.rows().putHead(account, before.with(newest.checkpoint(), newest.floor()));
+        target.rows()
+                .putHead(account, newest.seq(), before.with(newest.checkpoint(), newest.floor()));
 
         repair(Instant.now(), NO_DELETIONS);
         assertEquals("cut", outcomes.get(entry.login()));
@@ -218,6 +228,91 @@ class RestoredStoreIT {
         repair(Instant.now().minus(Duration.ofHours(1)), NO_DELETIONS);
         assertEquals(newest.seq(), keptUpTo().next());
         assertEquals(List.of(), node().verify(account).differences());
+    }
+
+    /**
+     * Before each call of the late node in turn, another one renews the account, which then takes
+     * mail.
+     */
+    @Test
+    void aNodeThatIsLateWithARenewalHarmsNoNewMail() {
+        var marks = new RestoreMarks(store.accounts().registry());
+        var calls = new AtomicInteger();
+        for (int late = 0; late <= calls.get(); late++) {
+            append(10);
+            long kept = node().owner(account).current().messageCount();
+            int lives = node().owner(account).current().lives().later().size();
+            append(20);
+            target.rows().deleteEntry(account, head().seq());
+            marks.end();
+            RestoreMarks.Restore restore = marks.begin(Instant.now(), new Random());
+            int overtaken = late;
+            calls.set(0);
+            Runnable before =
+                    () -> {
+                        if (calls.getAndIncrement() == overtaken) {
+                            var _ = renewing(store, target.rows(), restore).head(account);
+                            append(30);
+                        }
+                    };
+
+            var _ =
+                    renewing(
+                                    store.withLog(
+                                            calling(AccountLog.class, store.accountLog(), before)),
+                                    calling(LoadedRows.class, target.rows(), before),
+                                    restore)
+                            .head(account);
+
+            AccountState state = node().owner(account).current();
+            assertEquals(kept + (overtaken < calls.get() ? 1 : 0), state.messageCount());
+            assertEquals(lives + 1, state.lives().later().size());
+            assertEquals(Optional.empty(), marks.find(account, restore).orElseThrow().damage());
+            new VerifyAccount(node(), store, new DamagedContents(new SimpleMeterRegistry()))
+                    .verify(
+                            account,
+                            true,
+                            new VerifyAccount.Listener() {
+                                @Override
+                                public void progress(long entries, long messages) {}
+
+                                @Override
+                                public void difference(String what) {
+                                    throw new AssertionError(
+                                            "overtaken at call " + overtaken + ": " + what);
+                                }
+                            });
+        }
+        marks.end();
+    }
+
+    private static AccountLog renewing(Store store, LoadedRows rows, RestoreMarks.Restore restore) {
+        AccountOwners owners =
+                Renewals.owners(store, Runnable::run, Clock.systemUTC(), new Random());
+        return new Renewals(
+                        store,
+                        new RestoreMarks(store.accounts().registry()),
+                        restore,
+                        Optional.of(rows),
+                        owners,
+                        1)
+                .guarded()
+                .accountLog();
+    }
+
+    private static <T> T calling(Class<T> port, T target, Runnable before) {
+        return port.cast(
+                Proxy.newProxyInstance(
+                        port.getClassLoader(),
+                        new Class<?>[] {port},
+                        (_, method, arguments) -> {
+                            before.run();
+                            try {
+                                return method.invoke(target, arguments);
+                            } catch (InvocationTargetException e) {
+                                throw Objects.requireNonNull(e.getCause());
+                            }
+                        }));
     }
 
     @Test

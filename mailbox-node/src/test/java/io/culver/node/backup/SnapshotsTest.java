@@ -201,7 +201,7 @@ class SnapshotsTest {
                         begun,
                         Runnable::run,
                         Clock.systemUTC(),
-                        new Random(1))
+                        new Random())
                 .repairAll(
                         new DeletionsMeanwhile(Set.of(), List.of()),
                         new RestoredStore.Listener() {

@@ -2,11 +2,13 @@ package io.culver.node.event;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.history.LoginHistory;
 import io.culver.accounts.limits.LoginHistoryLimits;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.contents.AppendMessages;
@@ -50,18 +52,23 @@ import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.Pages;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.TextForms;
+import io.culver.node.event.codec.ReceiverCodec;
 import io.culver.node.event.domain.EventKind;
+import io.culver.node.event.domain.EventReceiver;
 import io.culver.testkit.net.WebhookServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -258,6 +265,32 @@ final class EventNode implements AutoCloseable {
                                 domain(domain),
                                 List.of(kinds),
                                 Optional.empty()));
+    }
+
+    /** Stores a receiver as version 0.3 does. */
+    void addOfLastRelease(String name, String domain, Optional<URI> address) {
+        var receiver =
+                new EventReceiver(
+                        new EventReceiver.Name(name, domain(domain)),
+                        256,
+                        Set.of(EventKind.ARRIVED),
+                        address,
+                        Secret.of("key"),
+                        Instant.EPOCH,
+                        false,
+                        Optional.empty(),
+                        false);
+        service.accounts().names().recordAll(_ -> true);
+        assertTrue(
+                service.accounts()
+                        .store()
+                        .registry()
+                        .add(
+                                new Registry.Row(
+                                        "receiver",
+                                        receiver.name().toString(),
+                                        ReceiverCodec.encode(receiver))));
+        topic.receivers().awaitNotice(receiver);
     }
 
     /** Returns the secret. */

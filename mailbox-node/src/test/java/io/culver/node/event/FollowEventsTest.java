@@ -25,6 +25,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -217,11 +219,18 @@ class FollowEventsTest {
         int copies = (1 << 14) - 1;
         node.deliver(node.add("bob"), "one");
 
-        try (var follower = new Follower(node, "panel", "")) {
+        var isBobServed = new AtomicBoolean();
+        Consumer<FollowEvents.Batch> holdingAda =
+                line -> {
+                    if (told(line.events()).contains("arrived INBOX 1")) {
+                        isBobServed.set(true);
+                    }
+                    eventually(() -> line.events().isEmpty() || isBobServed.get());
+                };
+        try (var follower = new Follower(node, "panel", "", Optional.empty(), holdingAda)) {
             List<Event> events = follower.take(copies + 1);
             int bobs = told(events).indexOf("arrived INBOX 1");
-            assertTrue(
-                    bobs <= EventLimits.BATCHES_IN_A_ROW * EventLimits.BATCH, () -> "at " + bobs);
+            assertTrue(bobs <= EventLimits.BATCH, () -> "at " + bobs);
             assertEquals(
                     LongStream.rangeClosed(2, copies + 1).boxed().toList(),
                     events.stream()

@@ -11,11 +11,13 @@ import io.culver.node.event.feed.EventLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.Gatherers;
 
 /** A client of {@code event follow}. */
@@ -26,8 +28,25 @@ final class Follower implements AutoCloseable {
     private final List<EventReceipt> receipts = new ArrayList<>();
 
     Follower(EventNode node, String name, String domain) throws InterruptedException {
-        operation = new FollowEvents(new ReceiverName(name), EventNode.domain(domain));
-        stream = new FutureTask<>(() -> operation.run(node.callBy(Caller.OPERATOR), batches::add));
+        this(node, name, domain, Optional.empty(), _ -> {});
+    }
+
+    Follower(
+            EventNode node,
+            String name,
+            String domain,
+            Optional<String> share,
+            Consumer<FollowEvents.Batch> afterEach)
+            throws InterruptedException {
+        operation = new FollowEvents(new ReceiverName(name), EventNode.domain(domain), share);
+        stream =
+                new FutureTask<>(() ->
+                        operation.run(
+                                node.callBy(Caller.OPERATOR),
+                                it -> {
+                                    batches.add(it);
+                                    afterEach.accept(it);
+                                }));
         Thread.startVirtualThread(stream);
         assertEquals(List.of(), next().events(), "the first line comes at once");
     }

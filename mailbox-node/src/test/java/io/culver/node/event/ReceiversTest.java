@@ -28,6 +28,7 @@ import io.culver.model.Octets;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.node.api.OutsideAddresses;
+import io.culver.node.api.Pages;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventLimits;
@@ -41,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
@@ -216,7 +218,7 @@ class ReceiversTest {
     }
 
     @Test
-    void aCommitCostsOneRowForEachReceiverThatWantsIt() {
+    void aCommitCostsOneRowForEachReceiverOfTheLastReleaseThatWantsIt() {
         var counted = new CountedCalls();
         try (var other = new EventNode(counted(counted), clock)) {
             Supplier<Map<String, Long>> hundredDeliveries =
@@ -237,6 +239,8 @@ class ReceiversTest {
             assertEquals(Map.of(), hundredDeliveries.get());
 
             other.addFetching("panel", "a.example");
+            assertEquals(Map.of(), hundredDeliveries.get());
+            other.addOfLastRelease("old", "a.example", Optional.empty());
             assertEquals(
                     Map.of("LogPositions.find", 100L, "LogPositions.swap", 100L),
                     hundredDeliveries.get());
@@ -283,7 +287,7 @@ class ReceiversTest {
                                 ada.value().getLeastSignificantBits(), DirectorySlice.COUNT);
         for (Optional<Registry.Row> row :
                 List.of(
-                        registry.find("receiver", "damaged"),
+                        registry.find("receivers-of @", "damaged"),
                         registry.find(names, ada.toString()))) {
             assertTrue(registry.replace(row.orElseThrow(), Octets.wrap(new byte[9])));
         }
@@ -319,21 +323,30 @@ class ReceiversTest {
     }
 
     @Test
-    void thereAreOnlySoManyReceivers() {
-        for (int i = 0; i < EventLimits.RECEIVERS; i++) {
+    void everyDomainCanHaveItsReceivers() {
+        int count = 3 * EventLimits.RECEIVERS;
+        for (int i = 0; i < count; i++) {
             node.addFetching("r" + i, i / EventLimits.RECEIVERS_OF_A_DOMAIN + ".example");
-            if (i == EventLimits.RECEIVERS_OF_A_DOMAIN) {
-                assertEquals(
-                        MailError.LIMIT, refusal(() -> node.addFetching("fifth", "0.example")));
-            }
         }
+        node.deliver(node.add("ada@70.example"), "one");
 
-        assertEquals(MailError.LIMIT, refusal(() -> node.addFetching("more", "")));
+        assertEquals(MailError.LIMIT, refusal(() -> node.addFetching("fifth", "0.example")));
+        assertEquals(1, node.show("r280", "70.example").waitingAccounts());
+        assertEquals(0, node.show("r0", "0.example").waitingAccounts());
+        assertEquals(count, node.run(new ListReceivers()).receivers().size());
+        assertEquals(
+                count,
+                Set.copyOf(
+                                Pages.joined(
+                                                new ListReceivers(Optional.empty(), Optional.of(7)),
+                                                node::run)
+                                        .receivers())
+                        .size());
     }
 
     @Test
     void theBacklogIsCountedUpToABound() {
-        node.addFetching("panel", "");
+        node.addOfLastRelease("panel", "", Optional.empty());
         var positions =
                 new LogPositions.Receiver(
                         node.topic.receivers().all().getFirst().number(), DirectorySlice.COUNT);

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.BlobId;
@@ -34,7 +36,7 @@ class ChunkedFilesTest {
     private final Registry registry = store.accounts().registry();
     private final ManualClock clock = new ManualClock();
     private final ChunkedFiles files =
-            new ChunkedFiles(registry, store.blobs(), clock, new SplittableRandom(1));
+            new ChunkedFiles(registry, Peers.NONE, store.blobs(), clock, new SplittableRandom(1));
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, FileLimits.CHUNK_OCTETS, 65 * FileLimits.CHUNK_OCTETS + 1})
@@ -51,7 +53,7 @@ class ChunkedFilesTest {
     @Test
     void storesNeitherTheKeyNorTheText() {
         StoredFile file = write("password".getBytes(StandardCharsets.US_ASCII));
-        Registry.Row row = registry.list("file", "", 2).getFirst();
+        Registry.Row row = rows().getFirst();
         BlobId blob = FileCipher.blob(row.name());
 
         assertFalse((row.name() + text(row.value())).contains(file.value()));
@@ -69,15 +71,15 @@ class ChunkedFilesTest {
         StoredFile old = write(new byte[1]);
         byte[] piece = new byte[FileLimits.CHUNK_OCTETS];
         files.create(OWNER, "of a killed node").write(piece, 0, piece.length);
-        List<Registry.Row> rows = registry.list("file", "", 9);
+        List<Registry.Row> rows = rows();
         try (StoredFiles.Writer cancelled = files.create(OWNER, "cancelled")) {
             cancelled.write(piece, 0, piece.length);
         }
-        assertEquals(rows, registry.list("file", "", 9));
+        assertEquals(rows, rows());
 
         clock.advance(FileLimits.AGE.plusSeconds(1));
         StoredFile young = write(new byte[1]);
-        files.sweep();
+        DirectorySlice.ALL.forEach(files::sweep);
 
         assertEquals(1, files.describe(young).size());
         assertThrows(MailException.class, () -> files.describe(old));
@@ -102,6 +104,9 @@ class ChunkedFilesTest {
                                 Optional.empty(),
                                 clock.instant(),
                                 List.of())));
+        assertTrue(
+                new Table<>(registry, "files-of " + OWNER.key(), ChunkedFiles.Owned.class)
+                        .add("list", new ChunkedFiles.Owned(List.of("large"))));
         assertEquals(
                 MailError.TOO_BIG,
                 assertThrows(
@@ -126,6 +131,30 @@ class ChunkedFilesTest {
 
         assertThrows(MailException.class, () -> files.describe(own));
         assertEquals("other", files.describe(other).name());
+    }
+
+    @Test
+    void filesOfTheLastReleaseAreFoundAndExpire() {
+        StoredFile file = write(new byte[3]);
+        Registry.Row row = rows().getFirst();
+        var stored =
+                new Table<>(registry, row.section(), ChunkedFiles.Row.class)
+                        .find(row.name())
+                        .orElseThrow();
+        assertTrue(
+                new Table<>(registry, "file", ChunkedFiles.Row.class).add(row.name(), stored)
+                        && registry.delete(row));
+
+        assertEquals(3, files.describe(file).size());
+        clock.advance(FileLimits.AGE.plusSeconds(1));
+        DirectorySlice.ALL.forEach(files::sweep);
+        assertEquals(List.of(), registry.list("file", "", 1));
+    }
+
+    private List<Registry.Row> rows() {
+        return DirectorySlice.ALL.stream()
+                .flatMap(it -> registry.list("file/" + it.index(), "", 9).stream())
+                .toList();
     }
 
     private StoredFile write(byte[] octets) {

@@ -16,6 +16,7 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.LogPositions.Receiver;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.mailbox.store.ReplacedPort;
+import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.memory.ForwardingLog;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
@@ -199,6 +200,11 @@ class LearningNodesTest {
         @Override
         public boolean delete(Receiver receiver, AccountId account, UUID expected) {
             return false;
+        }
+
+        @Override
+        public SharedPositionRows shared() {
+            throw new AssertionError("the spam filter has rows of its own");
         }
 
         @Override

@@ -255,7 +255,12 @@ class TasksTest extends TaskFixture {
         node.run(OPERATOR, new CancelTask(node.start(OPERATOR, Count.of(ADA, 1))));
         List<Long> expected = new ArrayList<>(List.of(node.start(OPERATOR, Count.of(ADA, 2))));
         rows.changeQueue(it ->
-                new TaskQueue(TaskLimits.KEPT_TASKS - 5, it.open(), it.sections(), it.swept()));
+                new TaskQueue(
+                        TaskLimits.KEPT_TASKS - 5,
+                        it.open(),
+                        it.sections(),
+                        it.swept(),
+                        it.holders()));
         for (int i = 0; i < TaskLimits.PAGE + 10; i++) {
             expected.addFirst(
                     node.run(OPERATOR, new CancelTask(node.start(OPERATOR, Count.of(ADA, 1))))

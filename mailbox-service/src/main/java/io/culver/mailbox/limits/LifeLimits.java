@@ -25,5 +25,11 @@ public final class LifeLimits {
     /** Accounts that are in memory together while all begin a life. */
     public static final int ACCOUNTS_AT_ONCE = 8;
 
+    /** Up to this many accounts of an embedded store begin their lives before the server starts. */
+    public static final int RENEWED_AT_START = 100;
+
+    /** Accounts of a restored store that a node remembers as renewed. Others cost two reads. */
+    public static final int KNOWN_RENEWALS = 100_000;
+
     private LifeLimits() {}
 }

@@ -120,7 +120,7 @@ final class DecidedGroup {
         ModSeq seq = state.seq().next();
         AccountState before = state;
         state = state.apply(entry, seq);
-        steps.add(new LogReceiver.Decided(before, change, pending.origin(), state));
+        steps.add(new LogReceiver.Decided(before, change, pending.origin(), state, entry));
         history =
                 history.plus(
                         new RecentChanges.Committed(

@@ -14,7 +14,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -168,11 +167,16 @@ final class GroupCommit {
 
     private AppendOutcome send(DecidedGroup decided, Commit commit, boolean isOutline) {
         LoadedAccount base = decided.base();
-        Consumer<Bookmark> ended = environment.receiver().beforeCommit(account, decided.steps());
+        LogReceiver.Ended ended = environment.receiver().beforeCommit(account, decided.steps());
+        boolean isAppended = false;
         try {
-            return committer.append(base.head(), commit);
+            AppendOutcome outcome = committer.append(base.head(), commit);
+            isAppended = outcome instanceof AppendOutcome.Appended;
+            return outcome;
         } finally {
-            ended.accept(new Bookmark(base.state(), base.head().predecessor(account), isOutline));
+            ended.accept(
+                    new Bookmark(base.state(), base.head().predecessor(account), isOutline),
+                    isAppended);
         }
     }
 

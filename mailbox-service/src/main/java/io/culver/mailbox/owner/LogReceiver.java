@@ -2,11 +2,11 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.Outline;
 import io.culver.model.AccountId;
 import io.culver.model.Origin;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * Follows the logs of accounts, and must not miss certain entries. It is notified before each
@@ -15,23 +15,27 @@ import java.util.function.Consumer;
 @FunctionalInterface
 public interface LogReceiver {
     /** Wants no entry. */
-    LogReceiver NONE = (_, _) -> _ -> {};
+    LogReceiver NONE = (_, _) -> (_, _) -> {};
 
     /** An entry that is about to be committed. Its states may be those of an {@link Outline}. */
-    record Decided(AccountState before, Change change, Origin origin, AccountState after) {}
+    record Decided(
+            AccountState before, Change change, Origin origin, AccountState after, Entry entry) {}
+
+    /** Is called once a commit has ended, with any outcome. Returns at once. */
+    interface Ended {
+        /** Gets the account before the commit, and whether the commit is known to be appended. */
+        void accept(Bookmark base, boolean isAppended);
+    }
 
     /**
      * If one of the entries is wanted, records durably that it may follow. If this fails with
      * {@code UNAVAILABLE}, so does the commit.
-     *
-     * @return takes the account before the commit once that has ended, with any outcome; returns at
-     *     once
      */
-    Consumer<Bookmark> beforeCommit(AccountId account, List<Decided> entries);
+    Ended beforeCommit(AccountId account, List<Decided> entries);
 
     /**
-     * Sends what the receiver with this number waits for, if it is one of this object's. Returns at
-     * once.
+     * Sends what the receiver with this number waits for, if it is one of this object's. Does not
+     * wait for that.
      */
     default void resume(AccountId account, int number) {}
 }

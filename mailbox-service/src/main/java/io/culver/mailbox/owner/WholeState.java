@@ -159,7 +159,14 @@ public final class WholeState {
      */
     public Optional<AccountState> beginLife(
             Optional<AccountState.Counters> given, Consumer<AccountState> beforeRenewal) {
-        Head head = head();
+        return beginLife(head(), given, beforeRenewal);
+    }
+
+    /** The same, only if the log still has this head. */
+    public Optional<AccountState> beginLife(
+            Head head,
+            Optional<AccountState.Counters> given,
+            Consumer<AccountState> beforeRenewal) {
         if (head.isFrozen()) {
             head.requireOpen();
         }

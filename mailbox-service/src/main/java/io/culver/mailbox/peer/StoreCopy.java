@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StoreCopy {
     /** For operators. */
     public static final String CONSEQUENCE =
-            "receivers, spam filter and earlier tasks wait until 'culver account resync --all' declares it the original";
+            "receivers, spam filter and earlier tasks wait until 'culver cluster adopt' or 'culver account resync --all' declares it the original";
 
     /** How soon a node notices that another one has removed the mark. */
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);

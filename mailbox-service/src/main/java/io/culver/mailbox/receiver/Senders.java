@@ -12,8 +12,8 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,25 +25,39 @@ import org.slf4j.LoggerFactory;
 public final class Senders {
     private static final Logger log = LoggerFactory.getLogger(Senders.class);
 
-    private final StoredPositions positions;
+    private final Positions positions;
     private final Peers peers;
     private final int count;
     private final PositionListing listing;
     private final WaitingAccounts waiting = new WaitingAccounts();
-    private final CountDownLatch stopped;
+
+    /** A permit for each further thread. Threads exist only while accounts wait. */
+    private final Semaphore free;
+
+    private volatile Optional<Runnable> newThread = Optional.empty();
 
     /** Takes note of accounts from now on, and serves them once it is started. */
     public Senders(StoredPositions positions, Peers peers, int count) {
         this.positions = positions;
         this.peers = peers;
         this.count = count;
-        stopped = new CountDownLatch(count);
+        free = new Semaphore(count);
         listing =
                 new PositionListing(
-                        positions,
-                        peers,
-                        this::resume,
-                        () -> waiting.size() > ReceiverLimits.WAITING_ACCOUNTS / 2);
+                        pass ->
+                                pass.forEachOwn(
+                                        positions.receiver().slices(),
+                                        it -> positions.forEach(it, this::pass)),
+                        this::isCrowded);
+    }
+
+    /** The same with a listing that serves several receivers. The caller starts its round. */
+    public Senders(Positions positions, PositionListing listing, Peers peers, int count) {
+        this.positions = positions;
+        this.listing = listing;
+        this.peers = peers;
+        this.count = count;
+        free = new Semaphore(count);
     }
 
     /**
@@ -54,10 +68,36 @@ public final class Senders {
      */
     public void start(
             AccountSender sender, StoreCopy copy, Executor threads, Rounds rounds, Pause pause) {
-        for (int i = 0; i < count; i++) {
-            threads.execute(() -> send(sender, copy, pause));
-        }
+        start(sender, copy, threads, pause);
         rounds.start(listing.round().waitingBy(pause));
+    }
+
+    /** The same without the round of the listing. */
+    public void start(AccountSender sender, StoreCopy copy, Executor threads, Pause pause) {
+        newThread = Optional.of(() -> threads.execute(() -> send(sender, copy, pause)));
+        for (int i = 0; i < count; i++) {
+            addThread();
+        }
+    }
+
+    private void addThread() {
+        if (newThread.isPresent() && waiting.hasNext() && free.tryAcquire()) {
+            newThread.orElseThrow().run();
+        }
+    }
+
+    /** Passes an account to the node that it belongs to. */
+    private void pass(AccountId account) {
+        if (!peers.belongsElsewhere(account)) {
+            resume(account);
+        } else if (!peers.resumeReceiver(positions.number(), account)) {
+            listing.request();
+        }
+    }
+
+    /** Whether so many accounts wait here that listings can wait. */
+    public boolean isCrowded() {
+        return waiting.size() > ReceiverLimits.WAITING_ACCOUNTS / 2;
     }
 
     /** Serves an account after a commit of this node. Returns at once. */
@@ -74,6 +114,7 @@ public final class Senders {
         if (!waiting.add(account)) {
             listing.request();
         }
+        addThread();
     }
 
     /** Lets the next listing begin soon. */
@@ -93,17 +134,18 @@ public final class Senders {
                 waiting.release(next.get(), serve(next.get(), sender, pause));
             }
         } catch (CancellationException _) {
-            // The node is stopping. The positions show its successor where to resume.
+            waiting.close(); // the positions show the node's successor where to resume
         } finally {
-            stopped.countDown();
+            free.release();
         }
+        addThread(); // for an account that came after the last look
     }
 
     /** Returns whether the account needs another turn. */
     private boolean serve(WaitingAccount account, AccountSender sender, Pause pause) {
         try {
             if (!account.takeRequest() && peers.belongsElsewhere(account.account())) {
-                listing.pass(account.account());
+                pass(account.account());
                 return false;
             }
             AccountSender.Result result =
@@ -124,7 +166,7 @@ public final class Senders {
                 return true;
             }
             log.atWarn()
-                    .addKeyValue("receiver", positions.receiver().number())
+                    .addKeyValue("receiver", positions.number())
                     .addKeyValue("account", account.account())
                     .setCause(failure)
                     .log("What a receiver waits for could not be read; the next listing retries");
@@ -152,7 +194,10 @@ public final class Senders {
     /** Waits for a while until the turns that had begun have stored their positions. */
     public void awaitStop() {
         try {
-            var _ = stopped.await(ReceiverLimits.CLOSING_TIME.toMillis(), TimeUnit.MILLISECONDS);
+            if (free.tryAcquire(
+                    count, ReceiverLimits.CLOSING_TIME.toMillis(), TimeUnit.MILLISECONDS)) {
+                free.release(count);
+            }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -23,7 +23,7 @@ import java.util.random.RandomGenerator;
  * <p>Invariant: if a wanted entry has not been sent, or a commit with one can still be appended,
  * the account has a row whose position is before it.
  */
-public final class StoredPositions {
+public final class StoredPositions implements Positions {
     private final Receiver receiver;
     private final LogPositions rows;
     private final RandomGenerator random;
@@ -38,6 +38,12 @@ public final class StoredPositions {
         return receiver;
     }
 
+    @Override
+    public int number() {
+        return receiver.number();
+    }
+
+    @Override
     public Optional<Stored> find(AccountId account) {
         return rows.find(receiver, account);
     }
@@ -78,6 +84,7 @@ public final class StoredPositions {
      * @param isAtEnd whether {@code reached} was the end of the log
      * @return whether another node has had a turn
      */
+    @Override
     public boolean advance(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
         var wasShared = new AtomicBoolean();
         change(
@@ -103,6 +110,7 @@ public final class StoredPositions {
      * @param begun the row as it was read before the log
      * @param isAtEnd whether {@code reached} was the end of the log
      */
+    @Override
     public void confirm(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
         change(
                 account,
@@ -127,6 +135,7 @@ public final class StoredPositions {
     }
 
     /** Deletes a row whose account or receiver is gone. */
+    @Override
     public void forget(AccountId account, Stored row) {
         var _ = rows.delete(receiver, account, row.version());
     }

@@ -33,6 +33,11 @@ public final class Pass {
         return peers.sweepShare();
     }
 
+    /** Whether this node does the work that one node does for all. While nodes change, two may. */
+    public boolean leads() {
+        return share().slices().test(DirectorySlice.ALL.getFirst());
+    }
+
     /**
      * Visits this node's share of the slices. If the visitor throws, the next pass begins after
      * that slice and visits it last. So a slice that always fails does not keep the round from the

@@ -131,4 +131,12 @@ public interface AccountLog {
      * After a failure it may have been deleted.
      */
     void delete(AccountId account);
+
+    /**
+     * What repairs the logs of a restored cluster. Absent if a backup of this store is of one
+     * moment.
+     */
+    default Optional<LoadedRows> loadedRows() {
+        return Optional.empty();
+    }
 }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /**
  * What a restore needs of a store beyond its other ports, after the snapshots of a backup were
- * loaded. No other process uses the store meanwhile.
+ * loaded.
  */
 public interface LoadedRows {
     /** All entries of a log after {@code since}, oldest first: with gaps, and beyond the head. */
@@ -21,8 +21,11 @@ public interface LoadedRows {
     /** Writes an entry that was trimmed. */
     void putEntry(AccountId account, LogEntry entry);
 
-    /** Replaces the end, the checkpoint and the floor of a log, whatever its status. */
-    void putHead(AccountId account, Head head);
+    /**
+     * Replaces the end, the checkpoint and the floor of a log, whatever its status, if it still
+     * ends at {@code found}.
+     */
+    void putHead(AccountId account, ModSeq found, Head head);
 
     void deleteEntry(AccountId account, ModSeq seq);
 

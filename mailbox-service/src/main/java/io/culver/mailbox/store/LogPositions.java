@@ -55,4 +55,7 @@ public interface LogPositions {
 
     /** Visits the accounts with a row whose {@linkplain Receiver#sliceOf slice} is this one. */
     void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor);
+
+    /** The rows that receivers share. */
+    SharedPositionRows shared();
 }

@@ -50,6 +50,26 @@ public record Store(
                 onClose);
     }
 
+    /** The same store, with the logs read through another port. */
+    public Store withLog(AccountLog other) {
+        return new Store(
+                other,
+                snapshots,
+                messages,
+                blobs,
+                indexManifests,
+                parcels,
+                retentions,
+                uidls,
+                expiries,
+                positions,
+                accounts,
+                backup,
+                lostChanges,
+                layout,
+                onClose);
+    }
+
     @Override
     public void close() {
         onClose.run();

@@ -9,12 +9,15 @@ import io.culver.mailbox.store.LogPositions.Receiver;
 import io.culver.mailbox.store.LogPositions.Stored;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link LogPositions}. */
@@ -87,5 +90,51 @@ public abstract class LogPositionsContract {
         assertEquals(260, listed.size());
         assertEquals(Set.copyOf(all.subList(1, all.size())), Set.copyOf(listed));
         all.forEach(it -> positions().delete(FILTER, it, row.version()));
+    }
+
+    @Test
+    void deletingASharedRowSparesALaterVersion() {
+        SharedPositionRows rows = positions().shared();
+        Octets value = Octets.wrap(new byte[] {1});
+        for (int life = 0; life < 20; life++) {
+            assertTrue(rows.swap(account, Optional.empty(), UUID.randomUUID(), value));
+            assertFalse(rows.swap(account, Optional.empty(), UUID.randomUUID(), value));
+            SharedPositionRows.Found first = rows.find(account).orElseThrow();
+            assertTrue(rows.swap(account, Optional.of(first.version()), UUID.randomUUID(), value));
+
+            rows.delete(account, first);
+            SharedPositionRows.Found second = rows.find(account).orElseThrow();
+            assertEquals(value, second.value());
+            rows.delete(account, second);
+            assertEquals(Optional.empty(), rows.find(account));
+            assertFalse(
+                    rows.swap(account, Optional.of(second.version()), UUID.randomUUID(), value));
+        }
+    }
+
+    @Test
+    void eachSharedRowIsInOneRangeOfSlices() {
+        SharedPositionRows rows = positions().shared();
+        List<AccountId> all =
+                LongStream.rangeClosed(-260, 2)
+                        .mapToObj(it ->
+                                new AccountId(
+                                        new UUID(it, account.value().getLeastSignificantBits())))
+                        .toList();
+        all.forEach(it ->
+                assertTrue(
+                        rows.swap(
+                                it,
+                                Optional.empty(),
+                                UUID.randomUUID(),
+                                Octets.wrap(new byte[1]))));
+
+        List<AccountId> listed = new ArrayList<>();
+        DirectorySlice.ALL.stream()
+                .gather(Gatherers.windowFixed(300))
+                .forEach(some ->
+                        rows.forEach(some.getFirst(), some.getLast(), (it, _) -> listed.add(it)));
+
+        all.forEach(it -> assertEquals(1, Collections.frequency(listed, it)));
     }
 }

@@ -37,6 +37,7 @@ class CqlRulesTest {
                     "index_manifest",
                     "parcel",
                     "log_position",
+                    "event_position",
                     "registry",
                     "shared_with",
                     "home",
@@ -70,6 +71,15 @@ class CqlRulesTest {
 
         boolean isConditional() {
             return cql.contains(" IF ");
+        }
+
+        /**
+         * The only statement with a timestamp. It repeats one that Paxos has given, so no other
+         * clock is involved. ADR 0072
+         */
+        boolean deletesOneVersion() {
+            return cql.equals(
+                    "DELETE FROM event_position USING TIMESTAMP :written WHERE account_id = :account");
         }
 
         boolean isPartOfABatch() {
@@ -117,10 +127,11 @@ class CqlRulesTest {
                         "uidl",
                         "expiry",
                         "log_position",
+                        "event_position",
                         "registry",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(22, tables().size());
+        assertEquals(23, tables().size());
     }
 
     @Test
@@ -148,7 +159,9 @@ class CqlRulesTest {
                     .forEach(table ->
                             assertEquals(
                                     CONDITIONAL.contains(table),
-                                    statement.isConditional() || statement.isPartOfABatch(),
+                                    statement.isConditional()
+                                            || statement.isPartOfABatch()
+                                            || statement.deletesOneVersion(),
                                     statement::toString));
         }
     }
@@ -225,7 +238,8 @@ class CqlRulesTest {
             String cql = statement.cql.toUpperCase(Locale.ROOT);
             assertFalse(cql.contains("TTL"), statement::toString);
             assertFalse(cql.contains("TIME_TO_LIVE"), statement::toString);
-            assertFalse(cql.contains("USING "), statement::toString);
+            assertEquals(
+                    statement.deletesOneVersion(), cql.contains("USING "), statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);
         }
     }

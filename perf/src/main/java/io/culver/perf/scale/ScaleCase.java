@@ -17,6 +17,24 @@ public enum ScaleCase {
             "mail for accounts of 10,000 messages that are not in memory",
             Kind.COUNTS,
             DeliveryCase::run),
+    ALL_ACCOUNTS(
+            "three nodes verify all accounts, and are killed",
+            Kind.LONG_COUNTS,
+            AllAccountsCases::verify),
+    RESTORED("the first login after a restore", Kind.LONG_COUNTS, AllAccountsCases::firstLogin),
+    FEATURES(
+            "deliveries with four receivers and all else switched on",
+            Kind.LONG_COUNTS,
+            EventCases::features),
+    LISTS(
+            "a small domain beside many accounts; many deleted uploads and tasks",
+            Kind.LONG_COUNTS,
+            RegistryCases::lists),
+    USER_TASKS("many users bring mail back at once", Kind.LONG_COUNTS, RegistryCases::userTasks),
+    STREAM(
+            "a stream of events: one large change, and many accounts",
+            Kind.LONG_COUNTS,
+            EventCases::stream),
     VERSIONS(
             "the cluster changes beside nodes of earlier versions",
             Kind.LONG_COUNTS,

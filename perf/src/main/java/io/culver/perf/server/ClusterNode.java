@@ -84,7 +84,7 @@ public final class ClusterNode {
         return new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port);
     }
 
-    Path data() {
+    public Path data() {
         return directory.resolve("data");
     }
 

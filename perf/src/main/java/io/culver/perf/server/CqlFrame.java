@@ -159,4 +159,8 @@ final class CqlFrame {
     private static void skip(ByteBuffer body, int length) {
         body.position(body.position() + length);
     }
+
+    boolean hasWarnings() {
+        return (octets[FLAGS_AT] & HAS_WARNINGS) != 0;
+    }
 }

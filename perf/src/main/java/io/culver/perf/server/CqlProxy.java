@@ -10,6 +10,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,6 +18,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,14 +32,18 @@ public final class CqlProxy implements AutoCloseable {
     private static final Pattern TABLE =
             Pattern.compile("\\b(?:FROM|INTO|UPDATE)\\s+(?!system)(?:\\w+\\.)?(\\w+)");
 
+    private static final Pattern CONDITION = Pattern.compile("\\sIF\\s");
+
     private final InetSocketAddress cassandra;
     private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
 
-    /** The table of each prepared statement, by its id. */
-    private final Map<String, String> prepared = new ConcurrentHashMap<>();
+    /** The kind of each prepared statement, by its id. */
+    private final Map<String, Kind> prepared = new ConcurrentHashMap<>();
 
     private final Map<String, Count> counts = new ConcurrentHashMap<>();
+    private final AtomicInteger underWay = new AtomicInteger();
+    private final AtomicReference<CqlCosts> costs = new AtomicReference<>(CqlCosts.NONE);
     private volatile Duration delay = Duration.ZERO;
 
     private CqlProxy(InetSocketAddress cassandra) throws IOException {
@@ -65,6 +72,13 @@ public final class CqlProxy implements AutoCloseable {
         return new CqlTraffic(counts);
     }
 
+    /** The costs since the last call. */
+    public CqlCosts takeCosts() {
+        return Objects.requireNonNull(costs.getAndSet(CqlCosts.NONE));
+    }
+
+    private record Kind(String table, boolean isRead, boolean isConditional) {}
+
     private void accept() {
         while (!listener.isClosed()) {
             try {
@@ -91,7 +105,7 @@ public final class CqlProxy implements AutoCloseable {
     private final class Link {
         private final Socket driver;
         private final Socket node = new Socket();
-        private final Map<Short, String> tables = new ConcurrentHashMap<>();
+        private final Map<Short, Kind> tables = new ConcurrentHashMap<>();
         private final ScheduledExecutorService later =
                 Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().factory());
 
@@ -129,14 +143,11 @@ public final class CqlProxy implements AutoCloseable {
         private void request(CqlFrame frame) {
             // Read before the request is counted: who has seen the count may change the delay.
             Duration hold = delay;
-            frame.statement()
-                    .flatMap(this::table)
-                    .ifPresent(table -> {
-                        tables.put(frame.stream(), table);
-                        if (!frame.isPreparation()) {
-                            counts.merge(table, new Count(1, 0, 0), Count::plus);
-                        }
-                    });
+            Optional<Kind> kind = frame.statement().flatMap(this::kind);
+            kind.ifPresent(it -> tables.put(frame.stream(), it));
+            if (kind.isPresent() && !frame.isPreparation()) {
+                count(kind.get(), frame);
+            }
             if (hold.isZero()) {
                 send(frame);
             } else {
@@ -144,11 +155,29 @@ public final class CqlProxy implements AutoCloseable {
             }
         }
 
-        private Optional<String> table(String statement) {
+        private void count(Kind kind, CqlFrame request) {
+            counts.merge(kind.table, new Count(1, 0, 0), Count::plus);
+            costs.accumulateAndGet(
+                    new CqlCosts(
+                            kind.isRead ? 1 : 0,
+                            kind.isConditional ? 1 : 0,
+                            request.size(),
+                            0,
+                            underWay.incrementAndGet()),
+                    CqlCosts::plus);
+        }
+
+        private Optional<Kind> kind(String statement) {
             return Optional.ofNullable(prepared.get(statement))
                     .or(() -> {
                         Matcher name = TABLE.matcher(statement);
-                        return name.find() ? Optional.of(name.group(1)) : Optional.empty();
+                        return name.find()
+                                ? Optional.of(
+                                        new Kind(
+                                                name.group(1),
+                                                statement.strip().startsWith("SELECT"),
+                                                CONDITION.matcher(statement).find()))
+                                : Optional.empty();
                     });
         }
 
@@ -161,16 +190,15 @@ public final class CqlProxy implements AutoCloseable {
         }
 
         private void response(CqlFrame frame) throws IOException {
-            String table = tables.remove(frame.stream());
-            if (table != null) {
-                frame.preparedId()
-                        .ifPresentOrElse(
-                                id -> prepared.put(id, table),
-                                () ->
-                                        counts.merge(
-                                                table,
-                                                new Count(0, frame.size(), frame.rows()),
-                                                Count::plus));
+            Kind kind = tables.remove(frame.stream());
+            if (kind != null && frame.preparedId().isPresent()) {
+                prepared.put(frame.preparedId().orElseThrow(), kind);
+            } else if (kind != null) {
+                underWay.decrementAndGet();
+                counts.merge(kind.table, new Count(0, frame.size(), frame.rows()), Count::plus);
+                costs.accumulateAndGet(
+                        new CqlCosts(0, 0, frame.size(), frame.hasWarnings() ? 1 : 0, 0),
+                        CqlCosts::plus);
             }
             frame.writeTo(driver.getOutputStream());
         }

@@ -21,6 +21,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Submission  | lmtp                 | LogIn BeginScram
             culver.mailbox.v1.Quotas      | lmtp                 | HasRoom
             culver.mailbox.v1.Sweeping    | mailbox              | TakesSlices Sweep ResumeReceivers
+            culver.mailbox.v1.AccountJobs | mailbox              | RunJob
             culver.mailbox.v1.Weights     | frontend-imap frontend-http lmtp mailbox search | Follow
             culver.mailbox.v1.Weights     | mailbox              | ListMoving Preload
             culver.mailbox.v1.Admission   | frontend-imap        | BeginAttempt EndAttempt

@@ -28,7 +28,7 @@ import java.util.stream.Gatherers;
 
 /**
  * Loads a backup into a keyspace that Culver has never used. No service can use the keyspace before
- * the end, and after a failure the restore can be repeated.
+ * all is loaded, and until then the restore can be repeated.
  */
 public final class ClusterRestore {
     /** SSTables that one run of the loader opens: it keeps a summary of each in memory. */
@@ -96,7 +96,7 @@ public final class ClusterRestore {
                 load(plan, files);
             }
             keepTombstones(plan, false);
-            progress.step("checking the logs of all accounts");
+            progress.step("checking the names of all accounts");
             new RestoredStore(
                             store,
                             store.accounts(),
@@ -105,10 +105,7 @@ public final class ClusterRestore {
                             threads,
                             Clock.systemUTC(),
                             new SecureRandom())
-                    .repairAll(manifest.deletions(), count);
-        }
-        try (var survey = new ClusterSurvey(config)) {
-            survey.finishRestore(plan.id());
+                    .repairAll(manifest.deletions(), () -> open(plan), count);
         }
         long missing =
                 AccountCount.read(directory)
@@ -117,6 +114,15 @@ public final class ClusterRestore {
                         - count.damaged;
         return new Result(
                 plan.begun(), count.accounts, count.cut, count.damaged, Math.max(0, missing));
+    }
+
+    private void open(Plan plan) {
+        try (var survey = new ClusterSurvey(config)) {
+            survey.finishRestore(plan.id());
+        }
+        progress.step(
+                "Culver can be started now; if this command stops, the mailbox nodes finish its work");
+        progress.step("checking the logs of all accounts");
     }
 
     private void checkLoaderAndFiles(

@@ -15,7 +15,7 @@ import picocli.CommandLine.ParameterException;
 /** The option that leaves long work to the service, as a task. */
 final class Background {
     static final String OPTION = "--background";
-    static final String HELP = "Starts it as a task, and prints the task's number.";
+    static final String HELP = Operation.BACKGROUND;
 
     private Background() {}
 

@@ -104,7 +104,7 @@ final class OperationCommand implements Callable<Integer>, Output {
                                     "Also shows storage in MiB, GiB and the like, as on a terminal.")
                             .build());
         }
-        if (type.description().task()) {
+        if (type.description().task() && spec.findOption(Background.OPTION) == null) {
             spec.add(OptionSpec.builder(Background.OPTION).description(Background.HELP).build());
         }
         if (type.name().equals(word)) { // others inherit --data from the command above them

@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
         name = "restore",
         description = {
             "Loads a cluster's backup into a keyspace that Culver has never used.",
-            "Run it again after a failure. The exit code is 1 if accounts are damaged."
+            "Run it again if it fails before Culver can be started. The exit code is 1 if accounts are damaged."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Mixin private ClusterOption cluster = new ClusterOption();
@@ -82,7 +82,7 @@ public final class RestoreCommand implements Callable<Integer> {
             out.println("damaged accounts: " + result.damaged());
         }
         out.println(
-                "start a mailbox node, and run 'culver account verify --all --content' and 'culver account resync --all'");
+                "start a mailbox node, and run 'culver account verify --all --content' and 'culver cluster adopt'");
         BackupExpiry.read(directory)
                 .ifPresent(it ->
                         out.println(

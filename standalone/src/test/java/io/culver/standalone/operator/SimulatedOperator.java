@@ -340,8 +340,8 @@ final class SimulatedOperator {
 
     /** Accounts that were moved away refuse the resync, which renews the others all the same. */
     private boolean declareOriginal(Site site) throws IOException {
-        desk.story.add(
-                "%s: account resync --all -> %s".formatted(site, site.run("account resync --all")));
+        String command = desk.story.size() % 2 == 0 ? "account resync --all" : "cluster adopt";
+        desk.story.add("%s: %s -> %s".formatted(site, command, site.run(command)));
         desk.inspect(site);
         return desk.run(site, "objects adopt", _ -> {});
     }

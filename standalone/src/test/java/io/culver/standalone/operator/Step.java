@@ -19,7 +19,7 @@ enum Step {
     CANCEL(2),
     BACK_UP(3, "backup"),
     RESTORE(3),
-    DECLARE_ORIGINAL(2, "account resync", "objects adopt"),
+    DECLARE_ORIGINAL(2, "account resync", "cluster adopt", "objects adopt"),
     IMPORT(3, "import"),
     TO_BUCKET(3, "objects move"),
     FROM_BUCKET(1, "objects return"),

@@ -51,7 +51,8 @@ final class SchemaMigrator {
                     "V014__uidl.cql",
                     "V015__log_position.cql",
                     "V016__expiry.cql",
-                    "V017__registry.cql");
+                    "V017__registry.cql",
+                    "V018__event_position.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

@@ -47,7 +47,9 @@ public enum SmallTable {
     /** See {@code EmbeddedUidlPages}. */
     UIDL(24),
     /** Its keys begin with a section. See {@code EmbeddedRegistry}. */
-    REGISTRY(25);
+    REGISTRY(25),
+    /** See {@code EmbeddedSharedPositionRows}. */
+    EVENT_POSITION(26);
 
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;

@@ -8,6 +8,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.TokenRanges;
 import java.util.function.Consumer;
 
 /**
@@ -77,7 +78,7 @@ final class DeletedAccountTable {
     }
 
     void forEach(DirectorySlice slice, Consumer<Deletion> visitor) {
-        TokenRanges.select(slice, listRange, list)
+        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, listRange, list)
                 .ifPresent(it ->
                         client.scan(
                                 it.setPageSize(PAGE_ROWS), row -> visitor.accept(deletion(row))));

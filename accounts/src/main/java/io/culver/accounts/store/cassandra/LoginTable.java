@@ -12,6 +12,7 @@ import io.culver.model.LoginName;
 import io.culver.storage.cassandra.CasOutcome;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.TokenRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -162,7 +163,7 @@ final class LoginTable {
     }
 
     void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        TokenRanges.select(slice, listRange, list)
+        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, listRange, list)
                 .ifPresent(it ->
                         client.scan(it.setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row))));
     }

@@ -2,6 +2,7 @@ package io.culver.accounts.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
@@ -9,6 +10,10 @@ import io.culver.storage.cassandra.CqlClient;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.stream.Stream;
 
 /**
  * Table {@code registry}: one partition per section. Written conditionally only, and read at
@@ -36,6 +41,12 @@ final class RegistryTable implements Registry {
             """
             SELECT name, value FROM registry WHERE section = :section AND name > :name LIMIT :most
             """;
+
+    /**
+     * Concurrent rounds of Paxos on one partition abort each other, so a node's writers take turns.
+     */
+    private final List<Lock> turns =
+            Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(1024).toList();
 
     private final CqlClient client;
     private final PreparedStatement insert;
@@ -71,19 +82,35 @@ final class RegistryTable implements Registry {
 
     @Override
     public boolean add(Row row) {
-        return client.conditionally(bound(insert, row)).isApplied();
+        return write(row, bound(insert, row));
     }
 
     @Override
     public boolean replace(Row expected, Octets next) {
         ByteBuffer value = expected.with(next).value().asReadOnlyBuffer();
-        return client.conditionally(bound(replace, expected).setByteBuffer("next", value))
-                .isApplied();
+        return write(expected, bound(replace, expected).setByteBuffer("next", value));
     }
 
     @Override
     public boolean delete(Row expected) {
-        return client.conditionally(bound(delete, expected)).isApplied();
+        return write(expected, bound(delete, expected));
+    }
+
+    private boolean write(Row row, BoundStatement statement) {
+        Lock turn = turns.get(Math.floorMod(row.section().hashCode(), turns.size()));
+        try {
+            if (!turn.tryLock(AccountLimits.SECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw CqlClient.unavailable();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw CqlClient.unavailable();
+        }
+        try {
+            return client.conditionally(statement).isApplied();
+        } finally {
+            turn.unlock();
+        }
     }
 
     private static BoundStatement bound(PreparedStatement statement, Row row) {

@@ -30,6 +30,7 @@ public final class ReceiverCodec {
                         .setAddress(receiver.address().map(URI::toString).orElse(""))
                         .setKey(ByteString.copyFrom(receiver.key().reveal()))
                         .setAdded(receiver.added().toEpochMilli())
+                        .setSharesPositions(receiver.sharesPositions())
                         .setIsRemoved(receiver.isRemoved())
                         .setOwner(receiver.owner().map(EventReceiver.Owner::key).orElse(""))
                         .setOwnerName(receiver.owner().map(it -> it.name().value()).orElse(""))
@@ -56,7 +57,8 @@ public final class ReceiverCodec {
                                 present(it.getOwner())
                                         .map(key ->
                                                 new EventReceiver.Owner(
-                                                        key, new LoginName(it.getOwnerName())))));
+                                                        key, new LoginName(it.getOwnerName()))),
+                                it.getSharesPositions()));
     }
 
     private static Optional<String> present(String text) {

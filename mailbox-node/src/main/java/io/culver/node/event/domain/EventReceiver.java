@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param key signs the calls to its address
  * @param isRemoved whether its positions are being deleted
  * @param owner absent for the operator, and if a version before 0.4 has added it
+ * @param sharesPositions false if it has rows of its own, which version 0.3 knows
  */
 public record EventReceiver(
         Name name,
@@ -26,7 +27,8 @@ public record EventReceiver(
         Secret key,
         Instant added,
         boolean isRemoved,
-        Optional<Owner> owner) {
+        Optional<Owner> owner,
+        boolean sharesPositions) {
     /**
      * Identifies a receiver. Each domain has names of its own.
      *
@@ -63,6 +65,12 @@ public record EventReceiver(
     }
 
     public EventReceiver removed() {
-        return new EventReceiver(name, number, kinds, address, key, added, true, owner);
+        return new EventReceiver(
+                name, number, kinds, address, key, added, true, owner, sharesPositions);
+    }
+
+    /** Of its shared positions. */
+    public AccountPositions.FeedKey positionKey(boolean ofAlarms) {
+        return new AccountPositions.FeedKey(ofAlarms ? number + 1 : number, name.domain());
     }
 }

@@ -12,6 +12,7 @@ import io.culver.model.login.LoginAlarm;
 import io.culver.node.event.domain.EventKind;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -72,5 +73,10 @@ public record AccountEvent(EventKind kind, long number, long index, Instant time
 
     AccountEvent with(Detail other) {
         return new AccountEvent(kind, number, index, time, other);
+    }
+
+    /** With the precision that the log has. */
+    AccountEvent asStored() {
+        return new AccountEvent(kind, number, index, time.truncatedTo(ChronoUnit.MILLIS), detail);
     }
 }

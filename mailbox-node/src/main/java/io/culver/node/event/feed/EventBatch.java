@@ -1,7 +1,10 @@
 package io.culver.node.event.feed;
 
+import io.culver.mailbox.store.LogPosition;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.ModSeq;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -19,5 +22,23 @@ public record EventBatch(List<Named> events, Receipt receipt) {
 
     public AccountId account() {
         return receipt.account();
+    }
+
+    /** These events of the log, in batches of the usual size. */
+    List<EventBatch> divided() {
+        List<EventBatch> parts = new ArrayList<>();
+        int from = 0;
+        for (;
+                !receipt.isOfAlarms() && events.size() - from > EventLimits.BATCH;
+                from += EventLimits.BATCH) {
+            AccountEvent next = events.get(from + EventLimits.BATCH).event();
+            var end = new LogPosition(new ModSeq(next.number() - 1), next.index());
+            parts.add(
+                    new EventBatch(
+                            events.subList(from, from + EventLimits.BATCH),
+                            new Receipt(account(), false, end)));
+        }
+        parts.add(new EventBatch(events.subList(from, events.size()), receipt));
+        return parts;
     }
 }

@@ -13,7 +13,7 @@ record EventCalls(Feed feed, EventCaller caller, MeterRegistry meters) implement
     @Override
     public Result take(WaitingAccount waiting, Stored row) {
         AccountId account = waiting.account();
-        Feed.Read read = feed.read(account, row.position(), waiting.bookmark());
+        Feed.Read read = feed.read(account, row.position(), EventLimits.BATCH, waiting.bookmark());
         boolean isAccepted = read.batch().events().isEmpty() || call(read.batch());
         if (feed.isRemoved()) {
             return Result.DONE;

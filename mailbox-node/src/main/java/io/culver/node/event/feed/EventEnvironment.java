@@ -13,11 +13,15 @@ import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.round.Rounds;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.MessageStore;
+import io.culver.model.AccountId;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.position.SharedPositions;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * What events need of the node in which they run.
@@ -31,6 +35,7 @@ public record EventEnvironment(
         AccountOwners owners,
         MessageStore messages,
         LogPositions positions,
+        SharedPositions shared,
         Registry registry,
         StoredSecrets secrets,
         LoginsByAccountId names,
@@ -62,5 +67,14 @@ public record EventEnvironment(
                         ? new LogPositions.Receiver(receiver.number() + 1, EventLimits.ALARM_SLICES)
                         : new LogPositions.Receiver(receiver.number(), DirectorySlice.COUNT);
         return new StoredPositions(stored, positions, random);
+    }
+
+    /** The accounts in which a receiver has a position. Reads as they are needed. */
+    Stream<AccountId> withPosition(EventReceiver receiver, boolean ofAlarms) {
+        if (receiver.sharesPositions()) {
+            return shared.waitingFor(receiver.positionKey(ofAlarms)).map(Map.Entry::getKey);
+        }
+        StoredPositions own = positionsOf(receiver, ofAlarms);
+        return own.receiver().slices().stream().mapMulti(own::forEach);
     }
 }

@@ -2,6 +2,8 @@ package io.culver.node.event.feed;
 
 import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.receiver.PositionListing;
+import io.culver.mailbox.receiver.Positions;
 import io.culver.mailbox.receiver.Senders;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPosition;
@@ -12,19 +14,26 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.PastNames;
+import io.culver.node.event.domain.AccountPositions;
+import io.culver.node.event.domain.AccountShare;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventBatch.Named;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +47,9 @@ final class Feed {
         ALARMS
     }
 
+    /** What the feeds of a node have in common. */
+    record Commons(AccountNaming naming, RecentEvents recent, PositionListing listing) {}
+
     /** A batch, and the page that it was made from. */
     record Read(EventBatch batch, EventPage page) {}
 
@@ -50,31 +62,41 @@ final class Feed {
     private final EventReceiver receiver;
     private final boolean isOfAlarms;
     private final EventEnvironment node;
-    private final AccountNaming naming;
+    private final Commons commons;
     private final ReceiverHealth health;
-    private final StoredPositions positions;
+    private final Positions positions;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     /** Absent if the receiver has no address. */
     private final Optional<Senders> senders;
 
-    private final Semaphore streams = new Semaphore(EventLimits.STREAMS);
+    private final List<AccountShare> streams = new ArrayList<>();
+    private final AtomicBoolean isStarted = new AtomicBoolean();
     private volatile boolean isRemoved;
 
     Feed(
             EventReceiver receiver,
             Source source,
             EventEnvironment node,
-            AccountNaming naming,
+            Commons commons,
             ReceiverHealth health) {
         this.receiver = receiver;
         this.isOfAlarms = source == Source.ALARMS;
         this.node = node;
-        this.naming = naming;
+        this.commons = commons;
         this.health = health;
-        positions = node.positionsOf(receiver, isOfAlarms);
+        positions =
+                receiver.sharesPositions()
+                        ? node.shared().of(key(), receiver.address().isPresent())
+                        : node.positionsOf(receiver, isOfAlarms);
         int count = isOfAlarms ? 1 : EventLimits.SENDERS;
-        senders = receiver.address().map(_ -> new Senders(positions, node.peers(), count));
+        senders =
+                receiver.address()
+                        .map(_ ->
+                                positions instanceof StoredPositions own
+                                        ? new Senders(own, node.peers(), count)
+                                        : new Senders(
+                                                positions, commons.listing, node.peers(), count));
         senders.ifPresent(it -> listeners.add(it::committed));
     }
 
@@ -82,7 +104,21 @@ final class Feed {
         return receiver;
     }
 
-    StoredPositions positions() {
+    AccountPositions.FeedKey key() {
+        return receiver.positionKey(isOfAlarms);
+    }
+
+    /** As {@link EventEnvironment#withPosition}. */
+    Stream<AccountId> withPosition() {
+        return node.withPosition(receiver, isOfAlarms);
+    }
+
+    /** Whether it has a stream, or accounts to send. */
+    synchronized boolean isBusy() {
+        return !streams.isEmpty() || senders.filter(it -> it.waiting() > 0).isPresent();
+    }
+
+    Positions positions() {
         return positions;
     }
 
@@ -105,17 +141,23 @@ final class Feed {
     }
 
     /** Runs a stream. Fails with {@code LIMIT} if too many are open. */
-    void streaming(Runnable stream) {
-        if (!streams.tryAcquire()) {
-            throw new MailException(
-                    MailError.LIMIT,
-                    "The receiver has %d open streams already; it needs only one"
-                            .formatted(EventLimits.STREAMS));
+    void streaming(AccountShare share, Runnable stream) {
+        synchronized (this) {
+            int same = Collections.frequency(streams, share);
+            if (same >= EventLimits.STREAMS || streams.size() >= EventLimits.SHARES) {
+                throw new MailException(
+                        MailError.LIMIT,
+                        "The receiver has %d open streams already; it needs only one for each share"
+                                .formatted(streams.size()));
+            }
+            streams.add(share);
         }
         try {
             stream.run();
         } finally {
-            streams.release();
+            synchronized (this) {
+                streams.remove(share);
+            }
         }
     }
 
@@ -131,6 +173,9 @@ final class Feed {
 
     /** Begins to call the receiver's address, if it has one. */
     void start(EventCaller caller) {
+        if (isStarted.getAndSet(true)) {
+            return;
+        }
         Pause pause =
                 time -> {
                     node.pause().forAbout(time);
@@ -138,13 +183,13 @@ final class Feed {
                         throw new CancellationException("The receiver is removed");
                     }
                 };
-        senders.ifPresent(it ->
-                it.start(
-                        new EventCalls(this, caller, node.meters()),
-                        node.copy(),
-                        node.threads(),
-                        node.rounds(),
-                        pause));
+        var calls = new EventCalls(this, caller, node.meters());
+        if (receiver.sharesPositions()) {
+            senders.ifPresent(it -> it.start(calls, node.copy(), node.threads(), pause));
+        } else {
+            senders.ifPresent(
+                    it -> it.start(calls, node.copy(), node.threads(), node.rounds(), pause));
+        }
     }
 
     void remove() {
@@ -157,18 +202,34 @@ final class Feed {
     }
 
     /** The next events. The names are read after them, and so include each renaming before them. */
-    Read read(AccountId account, LogPosition from, Optional<Bookmark> near) {
+    Read read(AccountId account, LogPosition from, int limit, Optional<Bookmark> near) {
+        if (senders.isPresent()
+                && !isOfAlarms
+                && !health.isFailing()
+                && receiver.sharesPositions()) {
+            Optional<RecentEvents.Found> recent = commons.recent.after(account, from);
+            if (recent.isPresent()) {
+                EventPage all = recent.get().page();
+                return named(
+                        account,
+                        all.with(
+                                all.events().stream()
+                                        .filter(it -> receiver.kinds().contains(it.kind()))
+                                        .toList()),
+                        recent.get()::names);
+            }
+        }
         List<EventPage> read = new ArrayList<>();
         EventSource source = node.source(isOfAlarms);
         node.background()
-                .execute(() ->
-                        read.add(
-                                source.read(
-                                        account, from, receiver.kinds(), EventLimits.BATCH, near)));
-        EventPage page = read.getFirst();
+                .execute(() -> read.add(source.read(account, from, receiver.kinds(), limit, near)));
+        return named(account, read.getFirst(), () -> commons.naming.of(account));
+    }
+
+    private Read named(AccountId account, EventPage page, Supplier<PastNames> naming) {
         List<Named> events = new ArrayList<>();
         if (!page.events().isEmpty()) {
-            PastNames names = naming.of(account);
+            PastNames names = naming.get();
             page.events()
                     .forEach(it ->
                             nameAt(names, it.time())
@@ -194,14 +255,16 @@ final class Feed {
 
     /** Counts events that the receiver was given. */
     void sent(EventBatch batch) {
-        for (Named it : batch.events()) {
-            EventKind kind = it.event().kind();
+        Map<EventKind, Integer> counts = new EnumMap<>(EventKind.class);
+        batch.events().forEach(it -> counts.merge(it.event().kind(), 1, Integer::sum));
+        for (var it : counts.entrySet()) {
+            EventKind kind = it.getKey();
             node.meters()
                     .counter(
                             "culver_events_sent_total",
                             "kind",
                             kind.name().toLowerCase(Locale.ROOT))
-                    .increment();
+                    .increment(it.getValue());
             if (kind == EventKind.LOST) {
                 log.atWarn()
                         .addKeyValue("receiver", receiver.name())

@@ -1,49 +1,54 @@
 package io.culver.node.event.feed;
 
-import io.culver.mailbox.owner.Bookmark;
 import io.culver.mailbox.owner.LogReceiver;
+import io.culver.mailbox.receiver.PositionListing;
 import io.culver.mailbox.receiver.Senders;
+import io.culver.mailbox.receiver.StoredPositions;
+import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.node.event.domain.AccountPositions;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.position.SharedPositions;
 import io.micrometer.core.instrument.Gauge;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Passes the events of this node to their receivers, by a {@link Feed} for each receiver and
- * source. It reads the list of receivers in the background, so that a commit need not, and creates
- * their positions before commits and alarms. Thread-safe.
+ * source. It creates their positions before commits and alarms. Thread-safe.
  */
 public final class Feeds implements LogReceiver, AutoCloseable {
-
-    /** The feeds of the receivers that existed at a time. */
-    private record Known(List<Feed> feeds, Instant time) {}
+    private static final Logger log = LoggerFactory.getLogger(Feeds.class);
 
     private final EventEnvironment node;
     private final LogEvents logEvents;
-    private final AccountNaming naming;
-    private final ReentrantLock lock = new ReentrantLock();
-    private volatile Known known = new Known(List.of(), Instant.EPOCH);
+    private final Feed.Commons commons;
+    private final KnownFeeds known;
     private volatile boolean isLeaving;
-    private Optional<EventCaller> caller = Optional.empty();
+    private volatile Duration longestWait = Duration.ZERO;
+    private volatile Optional<EventCaller> caller = Optional.empty();
 
     /** Records positions from now on, and calls addresses once it is started. */
     public Feeds(EventEnvironment node) {
         this.node = node;
         logEvents = node.logEvents();
-        naming = new AccountNaming(node, this::listSoon);
+        commons =
+                new Feed.Commons(
+                        new AccountNaming(node, this::listSoon),
+                        new RecentEvents(node),
+                        new PositionListing(this::list, () -> false));
+        known = new KnownFeeds(node, this::create);
         node.logins().onAlarm(this::beforeAlarm);
         node.peers().onMove(this::listSoon);
         Gauge.builder(
@@ -53,14 +58,19 @@ public final class Feeds implements LogReceiver, AutoCloseable {
                 .register(node.meters());
         Gauge.builder("culver_events_failing_receivers", this, Feeds::failing)
                 .register(node.meters());
+        Gauge.builder(
+                        "culver_events_oldest_waiting_seconds",
+                        this,
+                        it -> (double) it.longestWait.toSeconds())
+                .register(node.meters());
     }
 
     private Stream<Senders> senders() {
-        return known.feeds().stream().flatMap(it -> it.senders().stream());
+        return known.loaded().flatMap(it -> it.senders().stream());
     }
 
     private double failing() {
-        return known.feeds().stream()
+        return known.loaded()
                 .map(Feed::health)
                 .distinct()
                 .filter(ReceiverHealth::isFailing)
@@ -68,7 +78,16 @@ public final class Feeds implements LogReceiver, AutoCloseable {
     }
 
     private void listSoon() {
+        commons.listing().request();
         senders().forEach(Senders::listSoon);
+    }
+
+    private void list(Pass pass) {
+        var backlog = new Backlog(node, known, this::resumeAll);
+        if (!backlog.list(pass)) {
+            commons.listing().request();
+        }
+        longestWait = backlog.longestWait();
     }
 
     /**
@@ -77,51 +96,34 @@ public final class Feeds implements LogReceiver, AutoCloseable {
      * @param calls closed with this object
      */
     public void start(EventCaller calls) {
-        lock.lock();
-        try {
-            caller = Optional.of(calls);
-            known.feeds().forEach(it -> it.start(calls));
-        } finally {
-            lock.unlock();
-        }
+        caller = Optional.of(calls);
+        startFeeds();
     }
 
-    /**
-     * Keeps the list of receivers current. While this round fails, commits read the list
-     * themselves.
-     */
-    public Round round() {
-        return Round.every(EventLimits.BETWEEN_READS, "receivers", _ -> refresh()).urgent();
+    private void startFeeds() {
+        caller.filter(_ -> !isLeaving)
+                .ifPresent(calls -> known.loaded().forEach(it -> it.start(calls)));
+    }
+
+    /** While the first of them fails, commits read the list of receivers themselves. */
+    public List<Round> rounds() {
+        return List.of(
+                Round.every(EventLimits.BETWEEN_READS, "receivers", _ -> refresh()).urgent(),
+                commons.listing().round(),
+                node.shared().round());
     }
 
     /** Reads the list of receivers. */
     void refresh() {
-        lock.lock();
-        try {
-            Instant begun = node.clock().instant();
-            Set<Integer> numbers = new HashSet<>();
-            List<Feed> feeds = new ArrayList<>();
-            for (EventReceiver receiver : node.receivers().all()) {
-                if (!receiver.isRemoved()) {
-                    numbers.add(receiver.number());
-                    List<Feed> present = of(receiver);
-                    feeds.addAll(present.isEmpty() ? create(receiver) : present);
-                }
-            }
-            known.feeds().stream()
-                    .filter(it -> !numbers.contains(it.receiver().number()))
-                    .forEach(Feed::remove);
-            known = new Known(List.copyOf(feeds), begun);
-        } finally {
-            lock.unlock();
-        }
+        known.refresh();
+        startFeeds(); // also one that a commit was creating during the start
     }
 
     private List<Feed> create(EventReceiver receiver) {
         var health = new ReceiverHealth(receiver, node.receivers(), node.clock(), node.random());
         List<Feed> feeds =
                 Stream.of(Feed.Source.values())
-                        .map(source -> new Feed(receiver, source, node, naming, health))
+                        .map(source -> new Feed(receiver, source, node, commons, health))
                         .filter(it -> it.wantsAny(receiver.kinds()))
                         .toList();
         caller.filter(_ -> !isLeaving).ifPresent(calls -> feeds.forEach(it -> it.start(calls)));
@@ -130,75 +132,100 @@ public final class Feeds implements LogReceiver, AutoCloseable {
 
     /** The feeds of a receiver, as far as this node knows it. */
     List<Feed> of(EventReceiver receiver) {
-        return known.feeds().stream()
-                .filter(it -> it.receiver().number() == receiver.number())
-                .toList();
-    }
-
-    /** Includes all receivers that were added longer ago than the time of notice. */
-    private List<Feed> current() {
-        if (isOld()) {
-            lock.lock();
-            try {
-                if (isOld()) {
-                    refresh();
-                }
-            } finally {
-                lock.unlock();
-            }
-        }
-        return known.feeds();
-    }
-
-    private boolean isOld() {
-        return Duration.between(known.time(), node.clock().instant())
-                        .abs()
-                        .compareTo(EventLimits.NOTICE_TIME)
-                >= 0;
+        return known.of(receiver);
     }
 
     @Override
-    public Consumer<Bookmark> beforeCommit(AccountId account, List<Decided> entries) {
-        List<Feed> all = current();
-        if (all.isEmpty()) {
-            return _ -> {};
+    public Ended beforeCommit(AccountId account, List<Decided> entries) {
+        if (known.common().isEmpty() && !known.hasDomains()) {
+            return (_, _) -> {};
         }
         List<Feed> expecting =
                 expect(
-                        all,
                         account,
                         logEvents.kindsOf(account, entries),
                         entries.getFirst().before().seq());
-        return base -> expecting.forEach(it -> it.committed(account, Optional.of(base)));
+        RecentEvents recent = commons.recent();
+        boolean isCalled =
+                recent.has(account) || expecting.stream().anyMatch(it -> it.senders().isPresent());
+        Optional<List<AccountEvent>> events =
+                isCalled ? logEvents.of(account, entries) : Optional.empty();
+        return (base, isAppended) -> {
+            events.filter(_ -> isAppended)
+                    .ifPresentOrElse(
+                            it ->
+                                    recent.add(
+                                            account,
+                                            base.seq(),
+                                            entries.getLast().after().seq(),
+                                            it),
+                            () -> recent.forget(account));
+            expecting.forEach(it -> it.committed(account, Optional.of(base)));
+        };
     }
 
     private Runnable beforeAlarm(AccountId account, long last) {
-        List<Feed> expecting =
-                expect(current(), account, Set.of(EventKind.ALARM), new ModSeq(last));
+        List<Feed> expecting = expect(account, Set.of(EventKind.ALARM), new ModSeq(last));
         return () -> expecting.forEach(it -> it.committed(account, Optional.empty()));
     }
 
     /** Stores a position for each feed that wants such events of this account. */
-    private List<Feed> expect(
-            List<Feed> all, AccountId account, Set<EventKind> kinds, ModSeq base) {
-        List<Feed> wanting = all.stream().filter(it -> it.wantsAny(kinds)).toList();
-        boolean needsDomain =
-                wanting.stream().anyMatch(it -> it.receiver().name().domain().isPresent());
-        Set<DomainName> domains = needsDomain ? node.names().domainsOf(account) : Set.of();
-        List<Feed> expecting =
-                wanting.stream()
-                        .filter(it ->
-                                it.receiver().name().domain().map(domains::contains).orElse(true))
-                        .toList();
-        expecting.forEach(it -> it.positions().expect(account, base));
+    private List<Feed> expect(AccountId account, Set<EventKind> kinds, ModSeq base) {
+        List<Feed> expecting = kinds.isEmpty() ? List.of() : wanting(account, kinds);
+        Set<AccountPositions.FeedKey> sharing = new HashSet<>();
+        for (Feed it : expecting) {
+            if (it.positions() instanceof StoredPositions own) {
+                own.expect(account, base);
+            } else {
+                sharing.add(it.key());
+            }
+        }
+        if (!sharing.isEmpty()) {
+            node.shared().expect(account, sharing, base);
+        }
         return expecting;
+    }
+
+    private List<Feed> wanting(AccountId account, Set<EventKind> kinds) {
+        List<Feed> common = known.common();
+        boolean needsDomain =
+                known.hasDomains()
+                        || common.stream()
+                                .anyMatch(it ->
+                                        it.wantsAny(kinds)
+                                                && it.receiver().name().domain().isPresent());
+        Set<DomainName> domains = needsDomain ? node.names().domainsOf(account) : Set.of();
+        return Stream.concat(
+                        common.stream(),
+                        domains.stream().flatMap(it -> known.ofDomain(it).stream()))
+                .filter(it ->
+                        it.wantsAny(kinds)
+                                && it.receiver()
+                                        .name()
+                                        .domain()
+                                        .map(domains::contains)
+                                        .orElse(true))
+                .toList();
     }
 
     @Override
     public void resume(AccountId account, int number) {
-        known.feeds().stream()
-                .filter(it -> it.positions().receiver().number() == number)
-                .forEach(feed -> feed.senders().ifPresent(it -> it.resume(account)));
+        if (number == SharedPositions.NUMBER) {
+            resumeAll(account, node.shared().read(account));
+        } else {
+            known.common().stream()
+                    .filter(it -> it.positions().number() == number)
+                    .forEach(feed -> feed.senders().ifPresent(it -> it.resume(account)));
+        }
+    }
+
+    private void resumeAll(AccountId account, AccountPositions positions) {
+        commons.recent().forget(account);
+        positions
+                .receivers()
+                .keySet()
+                .forEach(key ->
+                        known.of(key).flatMap(Feed::senders).ifPresent(it -> it.resume(account)));
     }
 
     /** Ends the streams, so that their clients use another node. */
@@ -213,14 +240,16 @@ public final class Feeds implements LogReceiver, AutoCloseable {
     /** Stops sending, and stores the positions. To be called once pauses throw. */
     @Override
     public void close() {
-        lock.lock();
+        leave();
+        senders().forEach(Senders::stop);
+        caller.ifPresent(EventCaller::close);
+        senders().forEach(Senders::awaitStop);
         try {
-            leave();
-            senders().forEach(Senders::stop);
-            caller.ifPresent(EventCaller::close);
-            caller.ifPresent(_ -> senders().forEach(Senders::awaitStop));
-        } finally {
-            lock.unlock();
+            node.shared().storeAll();
+        } catch (MailException failure) {
+            log.atWarn()
+                    .setCause(failure)
+                    .log("Positions of receivers not stored; the last events are sent again");
         }
     }
 }

@@ -47,6 +47,26 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
         return kinds;
     }
 
+    /** All events of a commit, without senders and subjects. Absent if they exceed a batch. */
+    Optional<List<AccountEvent>> of(AccountId account, List<Decided> entries) {
+        var collector =
+                new PageCollector(
+                        LogPosition.after(entries.getFirst().before().seq()),
+                        EnumSet.allOf(EventKind.class),
+                        EventLimits.BATCH,
+                        new QuotaLevels(owners.standardQuota(account)));
+        boolean isWhole =
+                entries.stream()
+                        .allMatch(it ->
+                                collector.visit(
+                                        it.before(),
+                                        it.after().seq(),
+                                        it.entry().with(it.origin())));
+        return isWhole
+                ? Optional.of(collector.events().stream().map(AccountEvent::asStored).toList())
+                : Optional.empty();
+    }
+
     @Override
     public ModSeq last(AccountId account) {
         return owners.lastChange(account);
@@ -64,6 +84,11 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
         EventPage page =
                 collector.page(
                         owners.follow(account, from.known(), near, collector), clock.instant());
+        return described(account, page);
+    }
+
+    /** With senders and subjects. */
+    EventPage described(AccountId account, EventPage page) {
         Map<EmailId, Envelope> envelopes = envelopes(account, page.events());
         return page.with(page.events().stream().map(it -> described(it, envelopes)).toList());
     }

@@ -165,10 +165,13 @@ record MessageEvents(EventKind kind, long count, Part part) {
             BiFunction<Message, Long, Optional<Detail>> event) {
         Part part =
                 (offset, limit) -> {
+                    UidSet rest = uids.highest(uids.size() - offset);
                     List<MessageRow> rows =
-                            mailbox.messages().select(uids.highest(uids.size() - offset)).stream()
+                            mailbox
+                                    .messages()
+                                    .select(rest.minus(rest.highest(rest.size() - limit)))
+                                    .stream()
                                     .flatMap(SelectedRows::stream)
-                                    .limit(limit)
                                     .toList();
                     List<Optional<Detail>> made = new ArrayList<>();
                     for (MessageRow row : rows) {

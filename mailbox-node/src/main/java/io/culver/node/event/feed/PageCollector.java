@@ -109,4 +109,8 @@ final class PageCollector implements PastVisitor {
                 next.isEmpty(),
                 Optional.of(end));
     }
+
+    List<AccountEvent> events() {
+        return events;
+    }
 }

@@ -1,27 +1,41 @@
 package io.culver.node.event.feed;
 
-import io.culver.accounts.directory.LoginsByAccountId;
-import io.culver.accounts.store.DirectorySlice;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.mailbox.limits.ReceiverLimits;
+import io.culver.mailbox.owner.Bookmark;
+import io.culver.mailbox.owner.Parallel;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.receiver.StoredPositions;
+import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.Release;
 import io.culver.model.Secret;
+import io.culver.node.event.domain.AccountPositions;
+import io.culver.node.event.domain.AccountShare;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Adds, shows and removes receivers, and serves those without an address. Thread-safe. */
 public final class Receivers {
@@ -35,6 +49,13 @@ public final class Receivers {
     private final Feeds feeds;
     private final StoredReceivers stored;
 
+    /** Where the last pages of {@link #read} have ended. */
+    private final Cache<AccountId, Bookmark> bookmarks =
+            Caffeine.newBuilder()
+                    .maximumSize(ReceiverLimits.BOOKMARKS)
+                    .executor(Runnable::run)
+                    .build();
+
     public Receivers(EventEnvironment node, Feeds feeds) {
         this.node = node;
         this.feeds = feeds;
@@ -44,32 +65,52 @@ public final class Receivers {
     /**
      * Adds a receiver. It gets the events of all changes that begin after this has returned. Fails
      * with {@code ALREADY_EXISTS} or {@code LIMIT}.
+     *
+     * @param naming records the names of its accounts
      */
     public EventReceiver add(
             EventReceiver.Name name,
             Set<EventKind> kinds,
             Optional<URI> address,
-            Optional<EventReceiver.Owner> owner) {
-        requireRoom(name, stored.all());
-        LoginsByAccountId names = node.names();
-        names.recordAll(entry ->
-                name.domain().isEmpty() || names.domainOf(entry.login()).equals(name.domain()));
-        List<EventReceiver> others = stored.all();
+            Optional<EventReceiver.Owner> owner,
+            Runnable naming) {
+        requireRoom(name, beside(name));
+        naming.run();
+        List<EventReceiver> others = beside(name);
         requireRoom(name, others);
         var key = new byte[KEY_OCTETS];
         node.random().nextBytes(key);
         Instant now = node.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         var receiver =
                 new EventReceiver(
-                        name, newNumber(others), kinds, address, Secret.of(key), now, false, owner);
+                        name,
+                        newNumber(others),
+                        kinds,
+                        address,
+                        Secret.of(key),
+                        now,
+                        false,
+                        owner,
+                        mayShare());
         if (!stored.add(receiver)) {
             throw taken();
         }
-        awaitNotice();
+        awaitNotice(receiver);
         return receiver;
     }
 
-    private static void requireRoom(EventReceiver.Name name, List<EventReceiver> all) {
+    private boolean mayShare() {
+        return node.peers().before(Release.V0_4).isEmpty();
+    }
+
+    /** The receivers that count for the bounds of this one. */
+    private List<EventReceiver> beside(EventReceiver.Name name) {
+        List<EventReceiver> others = new ArrayList<>(stored.common().receivers());
+        name.domain().ifPresent(_ -> others.addAll(stored.sharing(name.domain())));
+        return others;
+    }
+
+    private void requireRoom(EventReceiver.Name name, List<EventReceiver> all) {
         if (all.stream().anyMatch(it -> it.name().equals(name))) {
             throw taken();
         }
@@ -82,10 +123,11 @@ public final class Receivers {
                                     EventLimits.RECEIVERS_OF_A_DOMAIN,
                                     name.domain().isPresent() ? "a domain" : "all domains"));
         }
-        if (all.size() >= EventLimits.RECEIVERS) {
+        if (!mayShare() && all.size() >= EventLimits.RECEIVERS) {
             throw new MailException(
                     MailError.LIMIT,
-                    "There can be %d receivers in all".formatted(EventLimits.RECEIVERS));
+                    "There can be %d receivers in all while a node of version 0.3 runs"
+                            .formatted(EventLimits.RECEIVERS));
         }
     }
 
@@ -101,8 +143,11 @@ public final class Receivers {
                 .orElseThrow();
     }
 
-    /** Returns once all nodes know the present receivers. */
-    private void awaitNotice() {
+    /** Returns once all nodes know of a change of this receiver. */
+    public void awaitNotice(EventReceiver receiver) {
+        if (receiver.sharesPositions() && receiver.name().domain().isPresent()) {
+            stored.announce();
+        }
         feeds.refresh();
         try {
             if (!node.peers().equals(Peers.NONE)) {
@@ -115,12 +160,29 @@ public final class Receivers {
 
     /** All receivers, in the order of their names. */
     public List<EventReceiver> all() {
-        return stored.all();
+        return page(true, domains("").toList());
     }
 
-    /** The names of the receivers that meet a condition. */
-    public List<EventReceiver.Name> names(Predicate<EventReceiver> condition) {
-        return all().stream().filter(condition).map(EventReceiver::name).toList();
+    /** The domains after this one that ever had a receiver with shared positions. */
+    public Stream<DomainName> domains(String after) {
+        return stored.domains().after(after).map(DomainName::new);
+    }
+
+    /**
+     * The receivers of some of the {@link #domains}, by a read for each. The first page also has
+     * all other receivers.
+     */
+    public List<EventReceiver> page(boolean isFirst, List<DomainName> domains) {
+        return stored.page(isFirst, domains);
+    }
+
+    /** The receivers of these domains, in the order of their names. */
+    public List<EventReceiver> of(Set<DomainName> domains) {
+        return stored.of(domains);
+    }
+
+    public Optional<EventReceiver> find(EventReceiver.Name name) {
+        return stored.find(name);
     }
 
     /** Fails with {@code NO_SUCH_TARGET} if no receiver has this name. */
@@ -136,34 +198,57 @@ public final class Receivers {
             return stored.deleteUnreadable(name);
         }
         stored.markRemoved(found.get());
-        awaitNotice();
-        for (StoredPositions positions : positionsOf(found.get())) {
-            for (DirectorySlice slice : positions.receiver().slices()) {
-                positions.forEach(
-                        slice,
-                        account ->
-                                positions
-                                        .find(account)
-                                        .ifPresent(row -> positions.forget(account, row)));
-            }
-        }
+        awaitNotice(found.get());
+        forgetPositions(found.get(), false);
+        forgetPositions(found.get(), true);
         stored.delete(found.get());
         return true;
     }
 
-    private List<StoredPositions> positionsOf(EventReceiver receiver) {
-        return List.of(node.positionsOf(receiver, false), node.positionsOf(receiver, true));
+    /**
+     * The shared positions of a domain's receiver are left to the next listing, which reads all
+     * domains anyway.
+     */
+    private void forgetPositions(EventReceiver receiver, boolean ofAlarms) {
+        if (!receiver.sharesPositions()) {
+            StoredPositions own = node.positionsOf(receiver, ofAlarms);
+            node.withPosition(receiver, ofAlarms)
+                    .forEach(account ->
+                            own.find(account).ifPresent(row -> own.forget(account, row)));
+        } else if (receiver.name().domain().isEmpty()) {
+            node.withPosition(receiver, ofAlarms)
+                    .forEach(it -> node.shared().forget(it, receiver.positionKey(ofAlarms)));
+        }
     }
 
     /** The number of accounts that may have events for a receiver, up to a bound. */
     public int waitingAccounts(EventReceiver receiver) {
-        Set<AccountId> waiting = new HashSet<>();
-        for (StoredPositions positions : positionsOf(receiver)) {
-            positions.receiver().slices().stream()
-                    .takeWhile(_ -> waiting.size() < EventLimits.COUNTED_ACCOUNTS)
-                    .forEach(slice -> positions.forEach(slice, waiting::add));
-        }
-        return Math.min(waiting.size(), EventLimits.COUNTED_ACCOUNTS);
+        node.shared().storeAll();
+        return (int)
+                Stream.concat(waiting(receiver, false), waiting(receiver, true))
+                        .distinct()
+                        .limit(EventLimits.COUNTED_ACCOUNTS)
+                        .count();
+    }
+
+    private Stream<AccountId> waiting(EventReceiver receiver, boolean ofAlarms) {
+        return receiver.sharesPositions() && !ofAlarms
+                ? node.shared()
+                        .waitingFor(receiver.positionKey(false))
+                        .filter(it -> hasEntries(it.getKey(), it.getValue()))
+                        .map(Map.Entry::getKey)
+                : node.withPosition(receiver, ofAlarms);
+    }
+
+    /** The cover of a node that has died keeps a position at the end of the log. */
+    private boolean hasEntries(AccountId account, AccountPositions.Waiting it) {
+        ModSeq known = it.position().known();
+        return !it.reached().isAtEnd()
+                || !known.isAfter(it.lastBase())
+                || node.owners()
+                        .lastChanges(List.of(account))
+                        .getOrDefault(account, known)
+                        .isAfter(known);
     }
 
     public Optional<EventReceiver.Failure> lastError(EventReceiver receiver) {
@@ -174,29 +259,47 @@ public final class Receivers {
      * Passes on the events that a receiver has not confirmed, and all further ones. Ends only by an
      * exception.
      *
-     * @param out takes each batch, and nothing as a sign of life
+     * @param out takes each batch, and nothing as a sign of life; must be thread-safe
      */
-    public void follow(EventReceiver.Name name, Consumer<Optional<EventBatch>> out) {
+    public void follow(
+            EventReceiver.Name name, AccountShare share, Consumer<Optional<EventBatch>> out) {
         List<Feed> fetched = fetchedBy(name);
-        var stream = new EventStream(fetched, out, feeds::isLeaving);
+        var stream = new EventStream(fetched, share, out, feeds::isLeaving);
         // It takes a place among the node's work only while it reads a log.
-        fetched.getFirst().streaming(() -> Step.pause(0, stream::run));
+        fetched.getFirst().streaming(share, () -> Step.pause(0, stream::run));
     }
 
     /** Records that a receiver has handled events. Receipts may be repeated, and in any order. */
     public void confirm(EventReceiver.Name name, List<Receipt> receipts) {
         List<Feed> fetched = fetchedBy(name);
-        for (int i = 0; i < receipts.size(); i++) {
-            Receipt receipt = receipts.get(i);
-            if (!fetched.stream()
-                    .filter(it -> it.isOfAlarms() == receipt.isOfAlarms())
-                    .allMatch(it -> it.confirm(receipt))) {
-                throw new MailException(
-                        MailError.INVALID,
-                        "receipts[%d]: is ahead of its account; those before it are confirmed"
-                                .formatted(i));
-            }
+        Collection<List<Receipt>> byAccount =
+                receipts.stream().collect(Collectors.groupingBy(Receipt::account)).values();
+        OptionalInt ahead =
+                byAccount.stream()
+                        .gather(Gatherers.windowFixed(EventLimits.ACCOUNTS_AT_ONCE))
+                        .flatMap(some ->
+                                Parallel.map(
+                                        node.threads(), some, it -> confirmUntilAhead(fetched, it))
+                                        .stream())
+                        .flatMap(Optional::stream)
+                        .mapToInt(receipts::indexOf)
+                        .min();
+        if (ahead.isPresent()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "receipts[%d]: is ahead of its account; those before it are confirmed"
+                            .formatted(ahead.getAsInt()));
         }
+    }
+
+    private static Optional<Receipt> confirmUntilAhead(List<Feed> fetched, List<Receipt> receipts) {
+        return receipts.stream()
+                .filter(receipt ->
+                        fetched.stream()
+                                .anyMatch(it ->
+                                        it.isOfAlarms() == receipt.isOfAlarms()
+                                                && !it.confirm(receipt)))
+                .findFirst();
     }
 
     private List<Feed> fetchedBy(EventReceiver.Name name) {
@@ -216,7 +319,16 @@ public final class Receivers {
     }
 
     /** The events of the logs, or the alarms, for those who keep their own positions. */
-    public EventSource source(boolean ofAlarms) {
-        return node.source(ofAlarms);
+    public EventPage read(AccountId account, boolean ofAlarms, LogPosition from, int limit) {
+        EventPage page =
+                node.source(ofAlarms)
+                        .read(
+                                account,
+                                from,
+                                Set.of(EventKind.values()),
+                                limit,
+                                Optional.ofNullable(bookmarks.asMap().remove(account)));
+        page.bookmark().filter(_ -> !page.isLast()).ifPresent(it -> bookmarks.put(account, it));
+        return page;
     }
 }

@@ -1,28 +1,151 @@
 package io.culver.node.event.feed;
 
+import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.DomainName;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.event.codec.ReceiverCodec;
+import io.culver.node.event.domain.AccountPositions;
 import io.culver.node.event.domain.EventReceiver;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The receivers and their last errors, in the registry. */
 record StoredReceivers(Registry registry, StoredSecrets secrets) {
     private static final Logger log = LoggerFactory.getLogger(StoredReceivers.class);
-    private static final String RECEIVERS = "receiver";
+
+    /** Those with rows of their own. */
+    private static final String OWN_ROWS = "receiver";
+
+    /**
+     * A row beside the receivers of all domains. It is counted up when those of a domain change.
+     */
+    private static final String GENERATION = "@generation";
+
+    private static final int INDEX_SECTIONS = 32;
     private static final String ERRORS = "receiver-error";
 
-    /** In the order of their names. Two that were added at once can exceed the bound. */
-    List<EventReceiver> all() {
-        return registry.list(RECEIVERS, "", 2 * EventLimits.RECEIVERS).stream()
+    /**
+     * What every commit must know.
+     *
+     * @param receivers those of all domains, and those with rows of their own
+     * @param generation absent if no domain ever had others
+     */
+    record Common(List<EventReceiver> receivers, Optional<Octets> generation) {}
+
+    Common common() {
+        List<Row> rows = new ArrayList<>(rows(OWN_ROWS));
+        rows.addAll(rows(section(Optional.empty())));
+        return new Common(
+                receivers(rows),
+                rows.stream().filter(it -> it.name().equals(GENERATION)).map(Row::value).findAny());
+    }
+
+    /** Those of a domain, or of all domains, that share positions. */
+    List<EventReceiver> sharing(Optional<DomainName> domain) {
+        return receivers(rows(section(domain)));
+    }
+
+    /**
+     * Whether the receiver of a shared position is certainly deleted. An unreadable one may only
+     * lack its key.
+     */
+    boolean isGone(AccountPositions.FeedKey key) {
+        return rows(section(key.domain())).stream()
+                .filter(it -> !it.name().equals(GENERATION))
+                .allMatch(row ->
+                        read(row)
+                                .filter(it -> !it.positionKey(key.isOfAlarms()).equals(key))
+                                .isPresent());
+    }
+
+    /** In the order of their names. */
+    List<EventReceiver> of(Set<DomainName> domains) {
+        return sorted(
+                receivers(rows(OWN_ROWS)).stream()
+                        .filter(it -> it.name().domain().filter(domains::contains).isPresent()),
+                domains.stream());
+    }
+
+    /** As {@link Receivers#page}. */
+    List<EventReceiver> page(boolean isFirst, List<DomainName> domains) {
+        return sorted(isFirst ? common().receivers.stream() : Stream.of(), domains.stream());
+    }
+
+    private List<EventReceiver> sorted(Stream<EventReceiver> some, Stream<DomainName> domains) {
+        Stream<EventReceiver> more =
+                domains.gather(
+                                Gatherers.mapConcurrent(
+                                        INDEX_SECTIONS, it -> sharing(Optional.of(it))))
+                        .flatMap(List::stream);
+        return Stream.concat(some, more)
+                .sorted(Comparator.comparing(it -> it.name().toString()))
+                .toList();
+    }
+
+    NameList domains() {
+        return new NameList(registry, "receiver-domains", INDEX_SECTIONS);
+    }
+
+    /** Two that were added at once can exceed the bound. */
+    private List<Row> rows(String section) {
+        return registry.list(section, "", 2 * EventLimits.RECEIVERS);
+    }
+
+    private List<EventReceiver> receivers(List<Row> rows) {
+        return rows.stream()
+                .filter(it -> !it.name().equals(GENERATION))
                 .flatMap(it -> read(it).stream())
                 .toList();
+    }
+
+    private static String section(Optional<DomainName> domain) {
+        return "receivers-of @" + domain.map(DomainName::value).orElse("");
+    }
+
+    private static String section(EventReceiver receiver) {
+        return receiver.sharesPositions() ? section(receiver.name().domain()) : OWN_ROWS;
+    }
+
+    private static String errors(EventReceiver receiver) {
+        return ERRORS
+                + receiver.name()
+                        .domain()
+                        .filter(_ -> receiver.sharesPositions())
+                        .map(it -> " @" + it)
+                        .orElse("");
+    }
+
+    private Optional<Row> named(EventReceiver.Name name) {
+        return registry.find(section(name.domain()), name.toString())
+                .or(() -> registry.find(OWN_ROWS, name.toString()));
+    }
+
+    /**
+     * Makes all nodes read the receivers of domains again. A write that loses was overtaken by one
+     * that serves as well.
+     */
+    void announce() {
+        Optional<Row> row = registry.find(section(Optional.empty()), GENERATION);
+        BigInteger count =
+                row.map(it -> new BigInteger(1, it.value().toArray())).orElse(BigInteger.ZERO);
+        var next =
+                new Row(
+                        section(Optional.empty()),
+                        GENERATION,
+                        Octets.wrap(count.add(BigInteger.ONE).toByteArray()));
+        var _ = row.isEmpty() ? registry.add(next) : registry.replace(row.get(), next.value());
     }
 
     /** A damaged row must not stop the commits of all accounts. */
@@ -40,23 +163,26 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
 
     /** Returns whether the name had such a row. */
     boolean deleteUnreadable(EventReceiver.Name name) {
-        return registry.find(RECEIVERS, name.toString())
-                .filter(it -> read(it).isEmpty())
-                .map(registry::delete)
-                .orElse(false);
+        return named(name).filter(it -> read(it).isEmpty()).map(registry::delete).orElse(false);
     }
 
     Optional<EventReceiver> find(EventReceiver.Name name) {
-        return registry.find(RECEIVERS, name.toString()).flatMap(this::read);
+        return named(name).flatMap(this::read);
     }
 
     /** Returns false if its name is taken. */
     boolean add(EventReceiver receiver) {
-        return registry.add(new Row(RECEIVERS, receiver.name().toString(), sealed(receiver)));
+        if (receiver.sharesPositions() && receiver.name().domain().isPresent()) {
+            domains().add(receiver.name().domain().get().value());
+            announce(); // so that nodes read domains at all, also if this one dies
+        }
+        return registry.add(
+                new Row(section(receiver), receiver.name().toString(), sealed(receiver)));
     }
 
     private Octets sealed(EventReceiver receiver) {
-        return secrets.seal(RECEIVERS, receiver.name().toString(), ReceiverCodec.encode(receiver));
+        return secrets.seal(
+                section(receiver), receiver.name().toString(), ReceiverCodec.encode(receiver));
     }
 
     /** If this changes nothing, another caller has done the same. */
@@ -70,7 +196,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     }
 
     private Optional<Row> row(EventReceiver receiver) {
-        return registry.find(RECEIVERS, receiver.name().toString())
+        return registry.find(section(receiver), receiver.name().toString())
                 .filter(it ->
                         ReceiverCodec.receiver(secrets.open(it)).number() == receiver.number());
     }
@@ -88,12 +214,12 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
                         .orElseGet(() ->
                                 registry.add(
                                         new Row(
-                                                ERRORS,
+                                                errors(receiver),
                                                 Integer.toString(receiver.number()),
                                                 value)));
     }
 
     private Optional<Row> errorRow(EventReceiver receiver) {
-        return registry.find(ERRORS, Integer.toString(receiver.number()));
+        return registry.find(errors(receiver), Integer.toString(receiver.number()));
     }
 }

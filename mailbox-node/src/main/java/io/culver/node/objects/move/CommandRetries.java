@@ -6,6 +6,7 @@ import io.culver.model.MailException;
 import io.culver.node.objects.access.ObjectEnvironment;
 import io.culver.storage.bucket.BucketException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -37,10 +38,10 @@ public final class CommandRetries {
      *
      * @param accounts lists them anew for each pass
      */
-    public void run(Consumer<Consumer<AccountId>> accounts, Consumer<AccountId> visit) {
+    public void run(Consumer<Consumer<AccountId>> accounts, SharedVisits visits, Instant begun) {
         for (int failed = 0; ; ) {
             long before = progress();
-            pass(accounts, visit);
+            pass(accounts, visits.atOnce(), it -> visits.visit(it, begun, tally));
             Optional<RuntimeException> cause = failure.get();
             if (cause.isEmpty() && tally.waiting().isEmpty()) {
                 return;
@@ -72,11 +73,13 @@ public final class CommandRetries {
         }
     }
 
-    private void pass(Consumer<Consumer<AccountId>> accounts, Consumer<AccountId> visit) {
+    private void pass(
+            Consumer<Consumer<AccountId>> accounts, int atOnce, Consumer<AccountId> visit) {
         tally.beginPass();
         failure.set(Optional.empty());
         failedInARow.set(0);
-        try (var workers = new Workers(visit.andThen(_ -> failedInARow.set(0)), this::failed)) {
+        try (var workers =
+                new Workers(atOnce, visit.andThen(_ -> failedInARow.set(0)), this::failed)) {
             accounts.accept(account -> {
                 if (failedInARow.get() >= FAILED_ACCOUNTS) {
                     throw failure.get().orElseThrow();

@@ -109,7 +109,9 @@ public final class MoveRounds {
 
     private void move(Pass pass) {
         var tally = new Tally(environment.meters());
-        try (var workers = new Workers(it -> visit(it, tally, pass), this::failed)) {
+        try (var workers =
+                new Workers(
+                        ObjectLimits.PARCELS_AT_ONCE, it -> visit(it, tally, pass), this::failed)) {
             Consumer<DirectoryEntry> begin =
                     entry -> {
                         pass.giveWay();

@@ -1,5 +1,6 @@
 package io.culver.node.objects.move;
 
+import io.culver.node.walk.job.News;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -9,6 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Counts what a round or a command has done. Thread-safe. */
@@ -64,5 +66,28 @@ public final class Tally {
     void beginPass() {
         waiting.set(Instant.MAX);
         counter(Kind.SKIPPED).set(0);
+    }
+
+    /**
+     * For another node: a count for each kind, and the millisecond until which a step waits, or 0.
+     */
+    News toNews() {
+        return News.counted(
+                LongStream.concat(
+                                Stream.of(Kind.values()).mapToLong(this::count),
+                                LongStream.of(
+                                        waiting().map(it -> it.toEpochMilli() + 1).orElse(0L)))
+                        .toArray());
+    }
+
+    /** Adds what another node has done, and has counted in its own metrics. */
+    void merge(News news) {
+        int index = 0;
+        for (Kind kind : Kind.values()) {
+            counter(kind).addAndGet(news.count(index++));
+        }
+        if (news.count(index) > 0) {
+            waitsUntil(Instant.ofEpochMilli(news.count(index)));
+        }
     }
 }

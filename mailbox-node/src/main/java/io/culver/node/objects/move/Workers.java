@@ -1,6 +1,5 @@
 package io.culver.node.objects.move;
 
-import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
@@ -15,14 +14,18 @@ import java.util.function.Consumer;
 /** Visits a few accounts at once. For one thread, which closes it to wait for the last. */
 final class Workers implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
-    private final Semaphore free = new Semaphore(ObjectLimits.PARCELS_AT_ONCE);
+    private final Semaphore free;
     private final Consumer<AccountId> visit;
     private final BiConsumer<AccountId, RuntimeException> failures;
 
     /**
      * @param failures called from any thread; not for accounts that were deleted
      */
-    Workers(Consumer<AccountId> visit, BiConsumer<AccountId, RuntimeException> failures) {
+    Workers(
+            int count,
+            Consumer<AccountId> visit,
+            BiConsumer<AccountId, RuntimeException> failures) {
+        this.free = new Semaphore(count);
         this.visit = visit;
         this.failures = failures;
     }

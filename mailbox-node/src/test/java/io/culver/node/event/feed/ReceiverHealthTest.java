@@ -36,7 +36,8 @@ class ReceiverHealthTest {
                     Secret.of("key"),
                     clock.instant(),
                     false,
-                    Optional.empty());
+                    Optional.empty(),
+                    true);
     private final ReceiverHealth health =
             new ReceiverHealth(receiver, stored, clock, new Random(1));
 

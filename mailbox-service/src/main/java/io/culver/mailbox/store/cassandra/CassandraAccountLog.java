@@ -9,6 +9,7 @@ import io.culver.mailbox.store.AppendOutcome;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.LoadedRows;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
@@ -20,13 +21,22 @@ import io.culver.storage.cassandra.CqlClient;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Account logs in Cassandra: a commit is one round of Paxos on the account's partition. */
 final class CassandraAccountLog implements AccountLog {
     private final AccountLogTable table;
 
-    CassandraAccountLog(AccountLogTable table) {
+    private final Supplier<LoadedRows> loaded;
+
+    CassandraAccountLog(AccountLogTable table, Supplier<LoadedRows> loaded) {
         this.table = table;
+        this.loaded = loaded;
+    }
+
+    @Override
+    public Optional<LoadedRows> loadedRows() {
+        return Optional.of(loaded.get());
     }
 
     @Override

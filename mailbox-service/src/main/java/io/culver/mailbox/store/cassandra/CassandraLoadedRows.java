@@ -25,7 +25,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 
 /**
- * The statements of a restore. Those on {@code account_log} are conditional only to get their
+ * The statements of a restore. Those on {@code account_log} are conditional also to get their
  * timestamps from Paxos, as all other writes of that table do.
  */
 final class CassandraLoadedRows implements LoadedRows {
@@ -44,7 +44,7 @@ final class CassandraLoadedRows implements LoadedRows {
             UPDATE account_log
             SET head_seq = :head, head_commit = :commit, head_hash = :hash, entry = null,
                 checkpoint_seq = :checkpoint, root_id = :root, previous_root = null, floor_seq = :floor
-            WHERE account_id = :account AND seq = 9223372036854775807 IF head_seq != null
+            WHERE account_id = :account AND seq = 9223372036854775807 IF head_seq = :found
             """;
     private static final String DELETE_ENTRY =
             """
@@ -101,11 +101,12 @@ final class CassandraLoadedRows implements LoadedRows {
     }
 
     @Override
-    public void putHead(AccountId account, Head head) {
+    public void putHead(AccountId account, ModSeq found, Head head) {
         Optional<Checkpoint> checkpoint = head.checkpoint();
         write(
                 putHead.bind()
                         .setUuid("account", account.value())
+                        .setLong("found", found.value())
                         .setLong("head", head.seq().value())
                         .setUuid("commit", head.commit().map(CommitId::value).orElse(null))
                         .setUuid("hash", head.hash().map(EntryHash::value).orElse(null))

@@ -37,10 +37,12 @@ public final class CassandraStore {
     }
 
     private static Restoring restoringOn(CqlClient client, boolean joinsSmallMessages) {
+        return new Restoring(storeOn(client, joinsSmallMessages), loadedRows(client));
+    }
+
+    private static LoadedRows loadedRows(CqlClient client) {
         var names = new LoadedNames(client);
-        return new Restoring(
-                storeOn(client, joinsSmallMessages),
-                new CassandraLoadedRows(client, names::claimAll, names::record));
+        return new CassandraLoadedRows(client, names::claimAll, names::record);
     }
 
     private static Store storeOn(CqlClient client, boolean joinsSmallMessages) {
@@ -49,7 +51,7 @@ public final class CassandraStore {
                 size -> joinsSmallMessages && size.octets() <= SMALL_OCTETS;
         var blobs = new CassandraBlobStore(new BlobChunkTable(client), metas, isBesideMeta, true);
         return new Store(
-                new CassandraAccountLog(new AccountLogTable(client)),
+                new CassandraAccountLog(new AccountLogTable(client), () -> loadedRows(client)),
                 new CassandraSnapshotStore(new AccountObjectTable(client)),
                 new CassandraMessageStore(client, metas, blobs, isBesideMeta),
                 blobs,

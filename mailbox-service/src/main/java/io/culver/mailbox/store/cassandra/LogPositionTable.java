@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.storage.cassandra.Columns;
@@ -39,6 +40,7 @@ final class LogPositionTable implements LogPositions {
             """;
 
     private final CqlClient client;
+    private final SharedPositionRows shared;
     private final PreparedStatement swap;
     private final PreparedStatement delete;
     private final PreparedStatement select;
@@ -46,6 +48,7 @@ final class LogPositionTable implements LogPositions {
 
     LogPositionTable(CqlClient client) {
         this.client = client;
+        shared = new EventPositionTable(client);
         swap = client.prepare(SWAP);
         delete = client.prepare(DELETE);
         select = client.prepare(SELECT);
@@ -104,5 +107,10 @@ final class LogPositionTable implements LogPositions {
                 .bind()
                 .setInt("receiver", receiver.number())
                 .setInt("slice", slice.index());
+    }
+
+    @Override
+    public SharedPositionRows shared() {
+        return shared;
     }
 }

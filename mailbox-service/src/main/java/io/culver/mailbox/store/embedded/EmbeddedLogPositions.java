@@ -3,6 +3,7 @@ package io.culver.mailbox.store.embedded;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.storage.embedded.Batch;
@@ -32,10 +33,12 @@ final class EmbeddedLogPositions implements LogPositions {
     private static final int PAGE = 256;
 
     private final Database database;
+    private final SharedPositionRows shared;
     private final LockStripes locks = new LockStripes();
 
     EmbeddedLogPositions(Database database) {
         this.database = database;
+        shared = new EmbeddedSharedPositionRows(database);
     }
 
     @Override
@@ -117,5 +120,10 @@ final class EmbeddedLogPositions implements LogPositions {
         (isLong ? key.put(LONG_NUMBER).putInt(number) : key.put((byte) number))
                 .putShort((short) slice);
         return SmallTable.LOG_POSITION.key(RowKeys.put(key, account).array());
+    }
+
+    @Override
+    public SharedPositionRows shared() {
+        return shared;
     }
 }

@@ -2,6 +2,7 @@ package io.culver.mailbox.store.memory;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ final class MemoryLogPositions implements LogPositions {
     private record Key(Receiver receiver, AccountId account) {}
 
     private final Map<Key, Stored> rows = new ConcurrentHashMap<>();
+    private final SharedPositionRows shared = new MemorySharedPositionRows();
 
     @Override
     public Optional<Stored> find(Receiver receiver, AccountId account) {
@@ -46,5 +48,10 @@ final class MemoryLogPositions implements LogPositions {
                         it.receiver.equals(receiver) && receiver.sliceOf(it.account).equals(slice))
                 .map(Key::account)
                 .forEach(visitor);
+    }
+
+    @Override
+    public SharedPositionRows shared() {
+        return shared;
     }
 }

@@ -8,9 +8,12 @@ import com.datastax.oss.driver.api.core.cql.BatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.testkit.cassandra.CassandraNode;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.IntFunction;
 
 /** Reads and writes the keyspaces of a Cassandra node directly. */
 public final class Keyspaces implements AutoCloseable {
@@ -49,16 +52,49 @@ public final class Keyspaces implements AutoCloseable {
 
     /** Adds rows to the directory: accounts without a password and without a log. */
     public void addLogins(String keyspace, int count) {
-        PreparedStatement insert =
-                session.prepare(
-                        "INSERT INTO %s.login (login, account_id, password_hash) VALUES (?, ?, ?)"
-                                .formatted(keyspace));
+        write(
+                keyspace,
+                "INSERT INTO %s.login (login, account_id, password_hash) VALUES (?, ?, ?)",
+                count,
+                it -> List.of("absent" + it + "@example.org", id(it), PasswordHash.NONE.phc()));
+    }
+
+    /** The same, each with an empty log. */
+    public void addEmptyAccounts(String keyspace, int count) {
+        write(
+                keyspace,
+                "INSERT INTO %s.account_log (account_id, seq, head_seq, floor_seq, status, format) VALUES (?, ?, 0, 0, 0, 1)",
+                count,
+                it -> List.of(id(it), Long.MAX_VALUE));
+        addLogins(keyspace, count);
+    }
+
+    private static UUID id(int number) {
+        return UUID.nameUUIDFromBytes(("absent" + number).getBytes(StandardCharsets.US_ASCII));
+    }
+
+    /** Adds rows to the registry. The function returns section, name and value. */
+    public void addRows(String keyspace, int count, IntFunction<List<String>> rows) {
+        write(
+                keyspace,
+                "INSERT INTO %s.registry (section, name, value) VALUES (?, ?, textAsBlob(?))",
+                count,
+                rows);
+    }
+
+    /**
+     * Runs a statement many times.
+     *
+     * @param statement with {@code %s} for the keyspace
+     */
+    public void write(
+            String keyspace, String statement, int count, IntFunction<? extends List<?>> values) {
+        PreparedStatement prepared = session.prepare(statement.replace("%s", keyspace));
         session.execute("ALTER KEYSPACE " + keyspace + " WITH durable_writes = false"); // for speed
         for (int first = 0; first < count; first += BATCH_ROWS) {
             var batch = BatchStatement.builder(BatchType.UNLOGGED);
             for (int i = first; i < Math.min(count, first + BATCH_ROWS); i++) {
-                String login = "absent" + i + "@example.org";
-                batch.addStatement(insert.bind(login, UUID.randomUUID(), PasswordHash.NONE.phc()));
+                batch.addStatement(prepared.bind(values.apply(i).toArray()));
             }
             session.execute(batch.build());
         }
@@ -70,6 +106,14 @@ public final class Keyspaces implements AutoCloseable {
         String select = "SELECT password_hash FROM %s.login WHERE login = ?".formatted(keyspace);
         var row = Objects.requireNonNull(session.execute(select, login).one());
         return Objects.requireNonNull(row.getString(0));
+    }
+
+    /** The number of rows in a section of the registry. */
+    public int rows(String keyspace, String section) {
+        return session.execute(
+                        "SELECT name FROM " + keyspace + ".registry WHERE section = ?", section)
+                .all()
+                .size();
     }
 
     public void drop(String keyspace) {

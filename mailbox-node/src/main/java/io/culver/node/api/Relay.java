@@ -1,4 +1,4 @@
-package io.culver.node.task;
+package io.culver.node.api;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;

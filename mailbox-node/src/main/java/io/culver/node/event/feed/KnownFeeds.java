@@ -1,0 +1,148 @@
+package io.culver.node.event.feed;
+
+import io.culver.model.DomainName;
+import io.culver.model.Octets;
+import io.culver.node.event.domain.AccountPositions;
+import io.culver.node.event.domain.EventReceiver;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The feeds of the receivers that this node knows. Those of a domain are read when they are first
+ * needed. Thread-safe.
+ */
+final class KnownFeeds {
+    /** The feeds of the receivers that existed at a time. */
+    private record Known(List<Feed> feeds, Instant time, Optional<Octets> generation) {}
+
+    private final EventEnvironment node;
+    private final Function<EventReceiver, List<Feed>> factory;
+    private final Group common = new Group();
+    private final Map<DomainName, Group> domains = new ConcurrentHashMap<>();
+
+    KnownFeeds(EventEnvironment node, Function<EventReceiver, List<Feed>> factory) {
+        this.node = node;
+        this.factory = factory;
+    }
+
+    /** Its monitor is held while it is read. */
+    private final class Group {
+        private volatile Known known = new Known(List.of(), Instant.EPOCH, Optional.empty());
+
+        boolean isOlderThan(Duration age) {
+            return Duration.between(known.time, node.clock().instant()).abs().compareTo(age) >= 0;
+        }
+
+        void replace(List<EventReceiver> receivers, Instant begun, Optional<Octets> generation) {
+            List<Feed> next = new ArrayList<>();
+            for (EventReceiver receiver : receivers) {
+                if (!receiver.isRemoved()) {
+                    List<Feed> present = of(receiver, known.feeds);
+                    next.addAll(present.isEmpty() ? factory.apply(receiver) : present);
+                }
+            }
+            known.feeds.stream().filter(it -> !next.contains(it)).forEach(Feed::remove);
+            known = new Known(List.copyOf(next), begun, generation);
+        }
+    }
+
+    private static List<Feed> of(EventReceiver receiver, List<Feed> feeds) {
+        return feeds.stream().filter(it -> it.receiver().number() == receiver.number()).toList();
+    }
+
+    /** The feeds of a receiver, as far as this node knows it. */
+    List<Feed> of(EventReceiver receiver) {
+        return of(
+                receiver,
+                receiver.name()
+                        .domain()
+                        .filter(_ -> receiver.sharesPositions())
+                        .map(this::ofDomain)
+                        .orElseGet(this::common));
+    }
+
+    /** The feed of a shared position, likewise. */
+    Optional<Feed> of(AccountPositions.FeedKey key) {
+        return key.domain().map(this::ofDomain).orElseGet(this::common).stream()
+                .filter(it -> it.key().equals(key))
+                .findAny();
+    }
+
+    /** Reads nothing. */
+    Stream<Feed> loaded() {
+        return Stream.concat(Stream.of(common), domains.values().stream())
+                .flatMap(it -> it.known.feeds.stream());
+    }
+
+    /**
+     * Reads the common receivers and those of busy domains, and forgets domains that are not used.
+     */
+    void refresh() {
+        readCommon();
+        domains.forEach((domain, group) -> {
+            if (group.known.feeds.stream().anyMatch(Feed::isBusy)) {
+                var _ = ofDomain(domain);
+            } else {
+                domains.computeIfPresent(
+                        domain,
+                        (_, it) ->
+                                it.known.generation.isPresent()
+                                                && it.isOlderThan(
+                                                        EventLimits.DOMAIN_KEPT.multipliedBy(2))
+                                        ? null
+                                        : it);
+            }
+        });
+    }
+
+    private void readCommon() {
+        synchronized (common) {
+            Instant begun = node.clock().instant();
+            StoredReceivers.Common read = node.receivers().common();
+            common.replace(read.receivers(), begun, read.generation());
+        }
+    }
+
+    /** Includes all common receivers that were added longer ago than the time of notice. */
+    List<Feed> common() {
+        if (common.isOlderThan(EventLimits.NOTICE_TIME)) {
+            synchronized (common) {
+                if (common.isOlderThan(EventLimits.NOTICE_TIME)) {
+                    readCommon();
+                }
+            }
+        }
+        return common.known.feeds;
+    }
+
+    /** Whether domains may have further receivers, as of the last call of {@link #common}. */
+    boolean hasDomains() {
+        return common.known.generation.isPresent();
+    }
+
+    List<Feed> ofDomain(DomainName domain) {
+        if (!hasDomains()) {
+            return List.of();
+        }
+        Group group = domains.computeIfAbsent(domain, _ -> new Group());
+        synchronized (group) {
+            Optional<Octets> generation = common.known.generation;
+            if (!generation.equals(group.known.generation)
+                    || group.isOlderThan(EventLimits.DOMAIN_KEPT)) {
+                group.replace(
+                        node.receivers().sharing(Optional.of(domain)),
+                        node.clock().instant(),
+                        generation);
+                domains.putIfAbsent(domain, group); // it may have been forgotten meanwhile
+            }
+            return group.known.feeds;
+        }
+    }
+}
