@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -69,10 +69,7 @@ class BackupTest {
     @Test
     void theTimeOfTheLastBackupIsAMetric() throws IOException {
         Path data = folder.resolve("data");
-        int port;
-        try (var free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+        int port = ReservedPort.next();
         Map<String, Object> keys =
                 Map.of("culver.management.enabled", true, "culver.management.port", port);
         double before = (double) Instant.now().getEpochSecond();

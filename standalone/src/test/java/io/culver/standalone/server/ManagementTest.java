@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -51,10 +52,8 @@ class ManagementTest {
     private int port;
 
     @BeforeEach
-    void findPort() throws IOException {
-        try (ServerSocket free = new ServerSocket(0)) {
-            port = free.getLocalPort();
-        }
+    void findPort() {
+        port = ReservedPort.next();
     }
 
     @Test

@@ -29,6 +29,7 @@ import io.culver.proto.routing.Routes;
 import io.culver.proto.routing.Weight;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.HandoverSettings;
+import io.culver.testkit.net.ReservedPort;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -36,9 +37,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,9 +81,7 @@ class MembershipTest {
     void prepare() throws IOException {
         ACCOUNTS.forEach(store.accountLog()::create);
         while (names.size() < 3) {
-            try (var socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-                names.add("127.0.0.1:" + socket.getLocalPort());
-            }
+            names.add("127.0.0.1:" + ReservedPort.next());
         }
         caller = connect();
         caller.ring()

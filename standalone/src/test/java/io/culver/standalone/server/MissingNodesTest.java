@@ -3,9 +3,8 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.standalone.config.Settings;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -43,10 +42,7 @@ class MissingNodesTest {
 
     @Test
     void areLogged() throws IOException, InterruptedException {
-        int port;
-        try (var free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = ReservedPort.next();
         String target = "127.0.0.1:" + port;
         Map<String, Object> frontend =
                 Map.of(

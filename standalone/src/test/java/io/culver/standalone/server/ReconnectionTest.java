@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.testkit.net.ReservedPort;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -32,7 +33,8 @@ class ReconnectionTest {
     void retriesWithPausesUntilTheServerIsBack() throws IOException, InterruptedException {
         ManagedChannel channel;
         int port;
-        try (var away = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+        try (var away =
+                new ServerSocket(ReservedPort.next(), 50, InetAddress.getLoopbackAddress())) {
             port = away.getLocalPort();
             channel = connect(port);
             away.setSoTimeout((int) TIMEOUT.toMillis());
