@@ -1,4 +1,4 @@
--- Accounts with events that some receiver waits for. Written conditionally, and deleted with the timestamp of the last write.
+-- Accounts with events that some receiver waits for. Written conditionally.
 -- A row that returns only repeats events, so tombstones are kept briefly.
 CREATE TABLE IF NOT EXISTS event_position (
   account_id uuid PRIMARY KEY,

@@ -119,7 +119,7 @@ class NodeArchitectureTest {
                 "(Accounts|AccountNames|AccountDeletion|NewNames|SplitNames|Groups|MailLifecycle"
                         + "|Grants|Grant|OpenSessions|RevokedLogins|ThrottlePeers"
                         + "|AccountStore|AccountDirectory|DirectoryEntry|DirectorySlice|Deletion"
-                        + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|NameList|SharingRecords)";
+                        + "|HostedDomains|LoginsByAccountId|LoginHistory|Registry|SharingRecords)";
         check(
                 noClasses()
                         .that()

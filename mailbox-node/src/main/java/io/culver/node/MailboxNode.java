@@ -152,10 +152,7 @@ public final class MailboxNode implements AutoCloseable {
         events = EventTopic.of(core, settings.outside(), walks.accounts());
         access =
                 AccessTopic.of(
-                        core,
-                        events.receivers(),
-                        it -> consent.until(it).isPresent(),
-                        settings.throttle());
+                        core, events, it -> consent.until(it).isPresent(), settings.throttle());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
         past = PastTopic.of(core, access, consent);

@@ -9,7 +9,7 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
-import io.culver.node.event.feed.Receivers;
+import io.culver.node.event.EventTopic;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ public record AccessTopic(
         ConsoleLogins logins,
         PasswordCheck passwordCheck,
         AccessTrail trail,
-        Receivers receivers,
+        EventTopic events,
         Peers peers,
         Clock clock)
         implements Topic {
@@ -45,7 +45,7 @@ public record AccessTopic(
                             "Shows who calls."));
 
     public static AccessTopic of(
-            MailboxService core, Receivers receivers, Consents consents, ThrottleLimits limits) {
+            MailboxService core, EventTopic events, Consents consents, ThrottleLimits limits) {
         AccountService accounts = core.accounts();
         AccountStore store = accounts.store();
         Clock clock = core.node().clock();
@@ -78,7 +78,7 @@ public record AccessTopic(
                         accounts.authenticator(),
                         accounts.loginHistory()),
                 trail,
-                receivers,
+                events,
                 core.node().peers(),
                 clock);
     }

@@ -50,10 +50,10 @@ public record RemoveAdministrator(
                                 new MailException(
                                         MailError.NO_SUCH_ACCOUNT,
                                         "no administrator has the name " + name));
-        Receivers receivers = on.topic().receivers();
+        Receivers receivers = on.topic().events().receivers();
         List<EventReceiver> own =
                 (found.domains().isEmpty()
-                                ? receivers.all()
+                                ? on.topic().events().allReceivers()
                                 : receivers.of(Set.copyOf(found.domains())))
                         .stream()
                                 .filter(it ->

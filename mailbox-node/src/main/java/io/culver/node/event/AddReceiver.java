@@ -106,13 +106,13 @@ public record AddReceiver(
         earlier.ifPresent(receivers::awaitNotice);
         EventReceiver added =
                 earlier.orElseGet(() ->
-                        receivers.add(
-                                name.in(domain),
-                                wanted,
-                                uri,
-                                owner,
-                                () -> on.topic().naming().run(domain, on.task())));
+                        receivers.add(name.in(domain), wanted, uri, owner, () -> prepare(on)));
         return new Added(address.map(_ -> SignedCall.secret(added.key())));
+    }
+
+    private void prepare(Call<EventTopic> on) {
+        on.topic().naming().run(domain, on.task());
+        domain.ifPresent(it -> on.topic().domains().add(it.value()));
     }
 
     @Override

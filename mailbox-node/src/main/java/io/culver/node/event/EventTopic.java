@@ -1,13 +1,16 @@
 package io.culver.node.event;
 
+import io.culver.accounts.store.NameList;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.store.Store;
+import io.culver.model.DomainName;
 import io.culver.node.api.Commands;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.Topic;
+import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventEnvironment;
 import io.culver.node.event.feed.Feeds;
 import io.culver.node.event.feed.Receivers;
@@ -18,14 +21,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Events and their receivers. */
+/**
+ * Events and their receivers.
+ *
+ * @param domains those that ever had a receiver of their own
+ */
 public record EventTopic(
         Feeds feeds,
         Receivers receivers,
         Webhooks webhooks,
         AccountOwners owners,
-        NameRecording naming)
+        NameRecording naming,
+        NameList domains)
         implements Topic {
+    private static final int SECTIONS_OF_DOMAINS = 32;
+
     public static final Commands<EventTopic> COMMANDS =
             new Commands<>(
                     List.of(
@@ -75,7 +85,16 @@ public record EventTopic(
                 new Receivers(environment, feeds),
                 new Webhooks(outside, core.threads(), node.clock()),
                 core.mail().owners(),
-                new NameRecording(core.accounts().names(), core.accounts().domains().index(), all));
+                new NameRecording(core.accounts().names(), core.accounts().domains().index(), all),
+                new NameList(
+                        core.accounts().store().registry(),
+                        "receiver-domains",
+                        SECTIONS_OF_DOMAINS));
+    }
+
+    /** All receivers, in the order of their names, by a read for each of the domains. */
+    public List<EventReceiver> allReceivers() {
+        return receivers.page(true, domains.after("").map(DomainName::new).toList());
     }
 
     @Override

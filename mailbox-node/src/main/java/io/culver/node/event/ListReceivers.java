@@ -92,7 +92,13 @@ public record ListReceivers(
                     Optional.empty());
         }
         int most = limit.isPresent() ? pageSize() : Integer.MAX_VALUE;
-        List<DomainName> domains = receivers.domains(after.orElse("")).limit(most).toList();
+        List<DomainName> domains =
+                on.topic()
+                        .domains()
+                        .after(after.orElse(""))
+                        .limit(most)
+                        .map(DomainName::new)
+                        .toList();
         return new All(
                 receivers.page(after.isEmpty(), domains).stream().map(Listed::of).toList(),
                 domains.size() < most ? Optional.empty() : Optional.of(domains.getLast().value()));

@@ -107,7 +107,7 @@ final class EventNode implements AutoCloseable {
                         meters,
                         TracerProvider.noop().get("test"));
         topic = EventTopic.of(service, outside);
-        access = AccessTopic.of(service, topic.receivers(), _ -> false, ThrottleLimits.STANDARD);
+        access = AccessTopic.of(service, topic, _ -> false, ThrottleLimits.STANDARD);
         dispatcher =
                 new OperationDispatcher(
                         accounts(), service.accounts().store().directory(), service.node().peers());

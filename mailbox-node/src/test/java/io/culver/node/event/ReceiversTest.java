@@ -264,7 +264,7 @@ class ReceiversTest {
     void aRemovedReceiverLeavesNothingForTheNextOfItsName() {
         node.addFetching("panel", "");
         node.deliver(ada, "one");
-        EventReceiver removed = node.topic.receivers().all().getFirst();
+        EventReceiver removed = node.topic.allReceivers().getFirst();
         assertEquals(MailError.ALREADY_EXISTS, refusal(() -> node.addFetching("panel", "")));
 
         var remove = new RemoveReceiver(new ReceiverName("panel"), Optional.empty());
@@ -349,7 +349,7 @@ class ReceiversTest {
         node.addOfLastRelease("panel", "", Optional.empty());
         var positions =
                 new LogPositions.Receiver(
-                        node.topic.receivers().all().getFirst().number(), DirectorySlice.COUNT);
+                        node.topic.allReceivers().getFirst().number(), DirectorySlice.COUNT);
         var row =
                 new LogPositions.Stored(
                         new UUID(0, 0),

@@ -16,9 +16,8 @@ public interface SharedPositionRows {
      * A row as it was read.
      *
      * @param version new with each change
-     * @param written what the store needs to delete this version
      */
-    record Found(UUID version, Octets value, long written) {}
+    record Found(UUID version, Octets value) {}
 
     /** The row after the last acknowledged change, or a later one. */
     Optional<Found> find(AccountId account);

@@ -73,15 +73,6 @@ class CqlRulesTest {
             return cql.contains(" IF ");
         }
 
-        /**
-         * The only statement with a timestamp. It repeats one that Paxos has given, so no other
-         * clock is involved. ADR 0072
-         */
-        boolean deletesOneVersion() {
-            return cql.equals(
-                    "DELETE FROM event_position USING TIMESTAMP :written WHERE account_id = :account");
-        }
-
         boolean isPartOfABatch() {
             return name.endsWith("_IN_BATCH");
         }
@@ -159,9 +150,7 @@ class CqlRulesTest {
                     .forEach(table ->
                             assertEquals(
                                     CONDITIONAL.contains(table),
-                                    statement.isConditional()
-                                            || statement.isPartOfABatch()
-                                            || statement.deletesOneVersion(),
+                                    statement.isConditional() || statement.isPartOfABatch(),
                                     statement::toString));
         }
     }
@@ -238,8 +227,7 @@ class CqlRulesTest {
             String cql = statement.cql.toUpperCase(Locale.ROOT);
             assertFalse(cql.contains("TTL"), statement::toString);
             assertFalse(cql.contains("TIME_TO_LIVE"), statement::toString);
-            assertEquals(
-                    statement.deletesOneVersion(), cql.contains("USING "), statement::toString);
+            assertFalse(cql.contains("USING "), statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);
         }
     }

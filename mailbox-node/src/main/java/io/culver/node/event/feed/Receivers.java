@@ -66,16 +66,16 @@ public final class Receivers {
      * Adds a receiver. It gets the events of all changes that begin after this has returned. Fails
      * with {@code ALREADY_EXISTS} or {@code LIMIT}.
      *
-     * @param naming records the names of its accounts
+     * @param preparing records the names of its accounts, and lists its domain
      */
     public EventReceiver add(
             EventReceiver.Name name,
             Set<EventKind> kinds,
             Optional<URI> address,
             Optional<EventReceiver.Owner> owner,
-            Runnable naming) {
+            Runnable preparing) {
         requireRoom(name, beside(name));
-        naming.run();
+        preparing.run();
         List<EventReceiver> others = beside(name);
         requireRoom(name, others);
         var key = new byte[KEY_OCTETS];
@@ -158,19 +158,9 @@ public final class Receivers {
         }
     }
 
-    /** All receivers, in the order of their names. */
-    public List<EventReceiver> all() {
-        return page(true, domains("").toList());
-    }
-
-    /** The domains after this one that ever had a receiver with shared positions. */
-    public Stream<DomainName> domains(String after) {
-        return stored.domains().after(after).map(DomainName::new);
-    }
-
     /**
-     * The receivers of some of the {@link #domains}, by a read for each. The first page also has
-     * all other receivers.
+     * The receivers of some domains, by a read for each. The first page also has all other
+     * receivers.
      */
     public List<EventReceiver> page(boolean isFirst, List<DomainName> domains) {
         return stored.page(isFirst, domains);

@@ -1,6 +1,5 @@
 package io.culver.node.event.feed;
 
-import io.culver.accounts.store.NameList;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.Registry.Row;
 import io.culver.mailbox.peer.StoredSecrets;
@@ -33,7 +32,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
      */
     private static final String GENERATION = "@generation";
 
-    private static final int INDEX_SECTIONS = 32;
+    private static final int READS_AT_ONCE = 32;
     private static final String ERRORS = "receiver-error";
 
     /**
@@ -87,15 +86,11 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
         Stream<EventReceiver> more =
                 domains.gather(
                                 Gatherers.mapConcurrent(
-                                        INDEX_SECTIONS, it -> sharing(Optional.of(it))))
+                                        READS_AT_ONCE, it -> sharing(Optional.of(it))))
                         .flatMap(List::stream);
         return Stream.concat(some, more)
                 .sorted(Comparator.comparing(it -> it.name().toString()))
                 .toList();
-    }
-
-    NameList domains() {
-        return new NameList(registry, "receiver-domains", INDEX_SECTIONS);
     }
 
     /** Two that were added at once can exceed the bound. */
@@ -173,7 +168,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     /** Returns false if its name is taken. */
     boolean add(EventReceiver receiver) {
         if (receiver.sharesPositions() && receiver.name().domain().isPresent()) {
-            domains().add(receiver.name().domain().get().value());
+
             announce(); // so that nodes read domains at all, also if this one dies
         }
         return registry.add(

@@ -14,8 +14,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Table {@code event_position}: one partition per account. Written conditionally, and read at
- * LOCAL_QUORUM. A deletion needs no Paxos: it has the timestamp of the version that it deletes, and
- * each later version writes all columns with a higher one.
+ * LOCAL_QUORUM.
  */
 final class EventPositionTable implements SharedPositionRows {
     private static final String SWAP =
@@ -25,12 +24,11 @@ final class EventPositionTable implements SharedPositionRows {
             """;
     private static final String DELETE =
             """
-            DELETE FROM event_position USING TIMESTAMP :written WHERE account_id = :account
+            DELETE FROM event_position WHERE account_id = :account IF version = :expected
             """;
     private static final String SELECT =
             """
-            SELECT version, positions, WRITETIME(version) AS written FROM event_position
-            WHERE account_id = :account
+            SELECT version, positions FROM event_position WHERE account_id = :account
             """;
     private static final String ALL = "SELECT account_id, positions FROM event_position";
     private static final String RANGE =
@@ -56,10 +54,7 @@ final class EventPositionTable implements SharedPositionRows {
     public Optional<Found> find(AccountId account) {
         return client.row(select.bind().setUuid("account", account.value()).setIdempotent(true))
                 .map(row ->
-                        new Found(
-                                Columns.uuid(row, "version"),
-                                Columns.octets(row, "positions"),
-                                row.getLong("written")));
+                        new Found(Columns.uuid(row, "version"), Columns.octets(row, "positions")));
     }
 
     @Override
@@ -76,11 +71,10 @@ final class EventPositionTable implements SharedPositionRows {
     @Override
     public void delete(AccountId account, Found row) {
         var _ =
-                client.rows(
+                client.conditionally(
                         delete.bind()
                                 .setUuid("account", account.value())
-                                .setLong("written", row.written())
-                                .setIdempotent(true));
+                                .setUuid("expected", row.version()));
     }
 
     @Override

@@ -43,8 +43,7 @@ final class EmbeddedSharedPositionRows implements SharedPositionRows {
     private static Found decode(byte[] row) {
         return new Found(
                 RowKeys.uuid(ByteBuffer.wrap(row)),
-                Octets.wrap(Arrays.copyOfRange(row, UUID_BYTES, row.length)),
-                0);
+                Octets.wrap(Arrays.copyOfRange(row, UUID_BYTES, row.length)));
     }
 
     @Override

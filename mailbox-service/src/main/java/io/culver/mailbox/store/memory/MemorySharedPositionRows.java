@@ -25,7 +25,7 @@ final class MemorySharedPositionRows implements SharedPositionRows {
         if (!find(account).map(Found::version).equals(expected)) {
             return false;
         }
-        rows.put(account, new Found(version, value, 0));
+        rows.put(account, new Found(version, value));
         return true;
     }
 
