@@ -1,5 +1,7 @@
 package io.culver.standalone.whole;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.culver.standalone.Culver;
 import io.culver.testkit.ClassArchive;
 import io.culver.testkit.Compilers;
@@ -68,6 +70,15 @@ public final class CulverProcess implements AutoCloseable {
     public static CulverProcess start(String... arguments)
             throws IOException, InterruptedException {
         return start(List.of("-Xmx512m"), arguments);
+    }
+
+    /** Runs a command that must succeed, and returns its output. */
+    static String run(String... arguments) throws IOException, InterruptedException {
+        try (CulverProcess command = launch(List.of("-Xmx256m"), arguments)) {
+            command.ended.await();
+            assertEquals(0, command.exit(), command::output);
+            return command.output();
+        }
     }
 
     /** Starts the program without waiting. */
