@@ -157,7 +157,7 @@ public final class MailboxNode implements AutoCloseable {
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
-        listing = ListingTopic.of(core, access);
+        listing = ListingTopic.of(core, access, walks.accounts().jobs());
         transfers =
                 TransferTopic.of(
                         core,

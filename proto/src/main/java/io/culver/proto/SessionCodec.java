@@ -2,12 +2,15 @@ package io.culver.proto;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
 import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.proto.mailbox.v1.Session;
 import io.culver.proto.mailbox.v1.SessionEnd;
+import io.culver.proto.mailbox.v1.SessionRange;
 import java.time.Duration;
+import java.util.stream.Collectors;
 
 /** Sessions at front ends. */
 public final class SessionCodec {
@@ -43,11 +46,31 @@ public final class SessionCodec {
             case SessionFilter.OfCredential(var account, var credential) ->
                     message.setAccountId(IdCodec.encode(account)).setCredential(credential);
             case SessionFilter.Named(var session) -> message.setSession(session);
+            case SessionFilter.Range range -> message.setAll(true).setRange(encode(range));
         }
         return message.build();
     }
 
+    private static SessionRange encode(SessionFilter.Range range) {
+        return SessionRange.newBuilder()
+                .setFrom(range.from())
+                .setLimit(range.limit())
+                .addAllDomains(range.domains().stream().map(DomainName::value).toList())
+                .setWithoutDomain(range.withoutDomain())
+                .build();
+    }
+
     public static SessionFilter decode(io.culver.proto.mailbox.v1.SessionFilter message) {
+        if (message.hasRange()) {
+            SessionRange range = message.getRange();
+            return new SessionFilter.Range(
+                    range.getFrom(),
+                    range.getLimit(),
+                    range.getDomainsList().stream()
+                            .map(DomainName::new)
+                            .collect(Collectors.toSet()),
+                    range.getWithoutDomain());
+        }
         if (message.getAll()) {
             return new SessionFilter.All();
         }

@@ -2,6 +2,7 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.OpenLogin;
+import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import io.culver.proto.SessionCodec;
@@ -20,6 +21,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
@@ -164,6 +166,15 @@ final class GrantedLogins {
     SessionPage page(SessionQuery query) {
         SessionFilter filter = SessionCodec.decode(query.getFilter());
         var page = SessionPage.newBuilder().setQuery(query.getId());
+        if (filter instanceof SessionFilter.Range range) {
+            open.values().stream()
+                    .filter(it -> it.matches(range))
+                    .map(GrantedLogin::describe)
+                    .sorted(Comparator.comparing(OpenSession::name))
+                    .limit(range.limit())
+                    .forEach(it -> page.addSessions(SessionCodec.encode(it)));
+            return last(page);
+        }
         for (Map.Entry<Long, GrantedLogin> it : open.tailMap(query.getAfter(), false).entrySet()) {
             if (it.getValue().matches(filter)) {
                 page.addSessions(SessionCodec.encode(it.getValue().describe()));
@@ -172,6 +183,10 @@ final class GrantedLogins {
                 }
             }
         }
+        return last(page);
+    }
+
+    private SessionPage last(SessionPage.Builder page) {
         return page.setTotal(open.size()).setVersion(VersionCodec.OWN).build();
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.login.Identity;
 import io.culver.model.login.LoginClient;
@@ -161,6 +162,40 @@ class GrantedLoginsTest {
         } while (after != 0);
         assertEquals(1_200, names.size());
         assertEquals(3, pages);
+    }
+
+    @Test
+    void sendsOnlyARangeOfTheWantedDomains() {
+        var client = new LoginClient(InetAddress.getLoopbackAddress(), "PLAIN", "", "");
+        List<String> users = List.of("ada@a.example", "bob@b.example", "cy");
+        for (int i = 2_999; i >= 1_000; i--) {
+            var identity = new Identity(ACCOUNT, new LoginName(users.get(i % 3)), "password");
+            var login =
+                    new GrantedLogin(
+                            identity,
+                            client,
+                            "ada",
+                            grant(ByteString.copyFromUtf8("token")),
+                            System.nanoTime());
+            var _ = logins.begin(login, Integer.toString(i), _ -> {});
+        }
+        Set<DomainName> own = Set.of(new DomainName("a.example"));
+
+        assertEquals(
+                List.of("1200", "1203", "1206"),
+                names(new SessionFilter.Range("1200", 3, own, false)));
+        assertEquals(
+                List.of("1200", "1202", "1203"),
+                names(new SessionFilter.Range("1200", 3, own, true)));
+        assertEquals("2001", names(new SessionFilter.Range("", 1_002, Set.of(), true)).getLast());
+    }
+
+    private List<String> names(SessionFilter filter) {
+        var page =
+                logins.page(
+                        SessionQuery.newBuilder().setFilter(SessionCodec.encode(filter)).build());
+        assertEquals(0, page.getNext());
+        return page.getSessionsList().stream().map(it -> it.getName()).toList();
     }
 
     private static SessionQuery query(long after) {

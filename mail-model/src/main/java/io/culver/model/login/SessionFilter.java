@@ -1,6 +1,9 @@
 package io.culver.model.login;
 
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import java.util.Set;
 
 /** Selects sessions at all front ends. */
 public sealed interface SessionFilter {
@@ -19,6 +22,24 @@ public sealed interface SessionFilter {
     /** The session of this name. */
     record Named(String session) implements SessionFilter {}
 
+    /**
+     * The first sessions in the order of their names, for a page of a list. Front ends before 0.4
+     * select all instead.
+     *
+     * @param from the lowest name
+     * @param limit the most sessions of each front end
+     * @param domains those of the users; empty for all
+     * @param withoutDomain whether users without a domain are selected, too
+     */
+    record Range(String from, int limit, Set<DomainName> domains, boolean withoutDomain)
+            implements SessionFilter {
+        public boolean includes(LoginName user, String session) {
+            return session.compareTo(from) >= 0
+                    && (domains.isEmpty()
+                            || DomainName.of(user).map(domains::contains).orElse(withoutDomain));
+        }
+    }
+
     /** Whether this selects a session. */
     default boolean matches(Identity identity, String session) {
         return switch (this) {
@@ -29,6 +50,7 @@ public sealed interface SessionFilter {
                     (account.equals(identity.account()) && credential.equals(identity.credential()))
                             || identity.isActing(account);
             case Named(var name) -> name.equals(session);
+            case Range range -> range.includes(identity.user(), session);
         };
     }
 }

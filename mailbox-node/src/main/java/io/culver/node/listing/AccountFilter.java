@@ -4,11 +4,11 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Quota;
-import io.culver.model.QuotaResource;
 import io.culver.node.api.Call;
 import java.time.Instant;
 import java.util.HashMap;
@@ -17,15 +17,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 
 /** The filters of {@link ListAccounts}. Keeps what it reads, for the result of one call. */
 final class AccountFilter implements AccountWalk.Filter {
-    private static final double NEARLY_FULL = 0.9;
 
     private final ListAccounts wanted;
     private final Accounts accounts;
     private final AccountOwners owners;
+    private final NearlyFull nearlyFull;
     private final Map<AccountId, Instant> lastLogins = new HashMap<>();
     private final Map<AccountId, Quota> quotas = new HashMap<>();
 
@@ -33,6 +32,7 @@ final class AccountFilter implements AccountWalk.Filter {
         this.wanted = wanted;
         accounts = on.accounts();
         owners = on.topic().owners();
+        nearlyFull = on.topic().nearlyFull();
     }
 
     @Override
@@ -61,24 +61,10 @@ final class AccountFilter implements AccountWalk.Filter {
                             .toList();
         }
         if (wanted.nearlyFull()) {
-            readQuotas(left, owners::currentQuota);
-            left =
-                    left.stream()
-                            .filter(it -> quota(it).filter(AccountFilter::isNearlyFull).isPresent())
-                            .toList();
+            Map<AccountId, Boolean> found = readAll(left, nearlyFull::test);
+            left = left.stream().filter(it -> found.getOrDefault(it.account(), false)).toList();
         }
         return left;
-    }
-
-    private static boolean isNearlyFull(Quota quota) {
-        return Stream.of(QuotaResource.STORAGE, QuotaResource.MESSAGE)
-                .anyMatch(resource ->
-                        quota.limits()
-                                .of(resource)
-                                .filter(limit ->
-                                        quota.usage().getOrDefault(resource, 0L)
-                                                >= NEARLY_FULL * limit)
-                                .isPresent());
     }
 
     /** Selected accounts, with what was requested of them. */
@@ -86,8 +72,9 @@ final class AccountFilter implements AccountWalk.Filter {
         if ((wanted.details() || wanted.usage()) && wanted.notLoggedInSince().isEmpty()) {
             readLastLogins(entries);
         }
-        if (wanted.usage() && !wanted.nearlyFull()) {
-            readQuotas(entries, owners::quota);
+        if (wanted.usage() || wanted.nearlyFull()) {
+            quotas.putAll(
+                    readAll(entries, wanted.nearlyFull() ? owners::currentQuota : owners::quota));
         }
         return entries.stream()
                 .map(it ->
@@ -107,18 +94,26 @@ final class AccountFilter implements AccountWalk.Filter {
                 .forEach(it -> lastLogins.putAll(accounts.lastLogins(it)));
     }
 
-    private void readQuotas(List<DirectoryEntry> entries, Function<AccountId, Quota> read) {
-        entries.stream()
-                .map(DirectoryEntry::account)
-                .gather(
-                        Gatherers.mapConcurrent(
-                                MailboxLimits.QUOTAS_AT_ONCE, it -> tryReading(it, read)))
-                .forEach(quotas::putAll);
+    /** Gives up the work slot meanwhile, as other nodes may be waiting for it. */
+    private static <T> Map<AccountId, T> readAll(
+            List<DirectoryEntry> entries, Function<AccountId, T> read) {
+        Map<AccountId, T> all = new HashMap<>();
+        Step.pause(
+                0,
+                () ->
+                        entries.stream()
+                                .map(DirectoryEntry::account)
+                                .gather(
+                                        Gatherers.mapConcurrent(
+                                                MailboxLimits.QUOTAS_AT_ONCE,
+                                                it -> tryReading(it, read)))
+                                .forEach(all::putAll));
+        return all;
     }
 
     /** A damaged account, or one that was just deleted, must not prevent the others. */
-    private static Map<AccountId, Quota> tryReading(
-            AccountId account, Function<AccountId, Quota> read) {
+    private static <T> Map<AccountId, T> tryReading(
+            AccountId account, Function<AccountId, T> read) {
         try {
             return Map.of(account, read.apply(account));
         } catch (MailException e) {

@@ -8,22 +8,27 @@ import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
+import io.culver.node.walk.NodeJobs;
 import java.util.List;
 import java.util.Map;
 
 /** Lists of accounts. */
 public record ListingTopic(
-        AccountOwners owners, HostedDomains domains, NameForms forms, Access access)
+        AccountOwners owners,
+        HostedDomains domains,
+        NameForms forms,
+        Access access,
+        NearlyFull nearlyFull)
         implements Topic {
     public static final Commands<ListingTopic> COMMANDS =
             new Commands<>(List.of(ListAccounts.class, FindAccounts.class), Map.of());
 
-    public static ListingTopic of(MailboxService core, AccessTopic access) {
-
+    public static ListingTopic of(MailboxService core, AccessTopic access, NodeJobs jobs) {
         return new ListingTopic(
                 core.mail().owners(),
                 core.accounts().domains(),
                 core.accounts().forms(),
-                access.access());
+                access.access(),
+                new NearlyFull(core.mail().owners(), jobs));
     }
 }

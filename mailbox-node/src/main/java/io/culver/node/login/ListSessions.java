@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -80,30 +81,43 @@ public record ListSessions(
                         .or(() -> caller.account().filter(_ -> !caller.isAdministrator()));
         int size = pageSize();
         Instant now = on.topic().clock().instant();
+        SessionFilter.Range range = range(caller, access);
         NavigableMap<String, Session> page = new TreeMap<>();
         Consumer<OpenSession> add =
                 session -> {
                     String key = session.name() + " " + session.frontEnd();
                     if (key.compareTo(after.orElse("")) > 0
-                            && (only.isPresent() || access.has(caller, session.user()))) {
+                            && (only.isPresent()
+                                    || range.includes(session.user(), session.name()))) {
                         page.put(key, session(session, now));
                         if (page.size() > size + 1) {
                             page.pollLastEntry();
                         }
                     }
                 };
-        SessionFilter filter =
-                only.<SessionFilter>map(SessionFilter.OfAccount::new)
-                        .orElseGet(SessionFilter.All::new);
+        SessionFilter filter = only.<SessionFilter>map(SessionFilter.OfAccount::new).orElse(range);
         int silent = on.topic().sessions().list(filter, sessions -> sessions.forEach(add));
         boolean hasMore = page.size() > size;
         if (hasMore) {
             page.pollLastEntry();
         }
+        List<Session> visible =
+                page.values().stream()
+                        .filter(it -> only.isPresent() || access.has(caller, it.account()))
+                        .toList();
         return new Listed(
-                oldestFirst(page.values()),
+                oldestFirst(visible),
                 silent,
                 hasMore ? Optional.of(page.lastKey()) : Optional.empty());
+    }
+
+    /** Includes the last session of the page before, and the first of the next. */
+    private SessionFilter.Range range(Caller caller, Access access) {
+        return new SessionFilter.Range(
+                after.orElse("").split(" ", 2)[0],
+                pageSize() + 2,
+                caller.hasAllDomains() ? Set.of() : caller.domains(),
+                access.has(caller, new LoginName("without-domain")));
     }
 
     /** Each page queries all front ends. */

@@ -27,7 +27,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -228,13 +227,11 @@ public final class ObjectCommands {
             // It is reported below.
         }
         var locationCounts = new LocationCounts(environment.records());
-        var all = new AtomicLong();
-        each(accounts)
-                .accept(account -> {
-                    if (all.incrementAndGet() <= ObjectLimits.STATUS_ACCOUNTS) {
-                        count(account, locationCounts);
-                    }
-                });
+        AccountSample sample =
+                accounts.isEmpty()
+                        ? AccountSample.of(directory)
+                        : new AccountSample(accounts, accounts.size());
+        sample.accounts().forEach(it -> count(it, locationCounts));
         return new State(
                 buckets(),
                 trouble(),
@@ -244,7 +241,7 @@ public final class ObjectCommands {
                         .map(Installation::direction)
                         .orElse(Direction.TO_BUCKETS),
                 keepsRows(),
-                all.get(),
+                sample.total(),
                 locationCounts,
                 environment.watch().warnings());
     }

@@ -1,0 +1,66 @@
+package io.culver.node.listing;
+
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
+import io.culver.model.Quota;
+import io.culver.model.QuotaResource;
+import io.culver.node.walk.NodeJobs;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.JobOrder;
+import io.culver.node.walk.job.News;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds out whether an account is nearly full. Its own node is asked, as any other one may have to
+ * load it. Thread-safe.
+ */
+public final class NearlyFull {
+    private static final double SHARE = 0.9;
+
+    private final AccountOwners owners;
+    private final NodeJobs jobs;
+    private final AccountJob job;
+
+    NearlyFull(AccountOwners owners, NodeJobs jobs) {
+        this.owners = owners;
+        this.jobs = jobs;
+        job =
+                jobs.offer(
+                        new AccountJob(
+                                "nearly-full",
+                                AccountJob.Kind.STORE,
+                                MailboxLimits.QUOTAS_AT_ONCE,
+                                (order, out) ->
+                                        out.accept(
+                                                News.counted(
+                                                        isReached(
+                                                                        owners.currentQuota(
+                                                                                order.account()))
+                                                                ? 1
+                                                                : 0))));
+    }
+
+    boolean test(AccountId account) {
+        List<Long> found = new ArrayList<>();
+        return jobs.tryElsewhere(
+                        job,
+                        new JobOrder(account, Optional.empty(), ""),
+                        it -> found.addAll(it.counts()))
+                ? found.contains(1L)
+                : isReached(owners.currentQuota(account));
+    }
+
+    private static boolean isReached(Quota quota) {
+        return Stream.of(QuotaResource.STORAGE, QuotaResource.MESSAGE)
+                .anyMatch(resource ->
+                        quota.limits()
+                                .of(resource)
+                                .filter(limit ->
+                                        quota.usage().getOrDefault(resource, 0L) >= SHARE * limit)
+                                .isPresent());
+    }
+}
