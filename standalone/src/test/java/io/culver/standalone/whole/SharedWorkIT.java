@@ -47,6 +47,7 @@ class SharedWorkIT {
             cluster.configure(settings(bucket));
             var _ = cluster.startMailbox(nodes.getFirst());
             var _ = cluster.startMailbox(nodes.getLast(), management);
+            var _ = cluster.startSearch(nodes.getFirst()); // rows stay until their mail is indexed
             var _ = cluster.startFrontend(nodes.getFirst(), imap);
             Path data = Cluster.data(folder, "mailbox", nodes.getFirst(), 0);
             try (var administration = AdministrationClient.open(data)) {
