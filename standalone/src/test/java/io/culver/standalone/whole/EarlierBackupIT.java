@@ -120,6 +120,7 @@ class EarlierBackupIT {
 
     private List<String> mail() {
         try (ImapClient client = CulverProcess.logIn(port)) {
+            client.command("ENABLE IMAP4rev2").orThrow(); // without \Recent, which is not restored
             client.command("EXAMINE INBOX").orThrow();
             return client
                     .command("FETCH 1:* (UID FLAGS INTERNALDATE BODY[])")
