@@ -71,7 +71,10 @@ public final class StormRun {
         BooleanSupplier mayContinue = () -> !storm.isOver() && System.nanoTime() < last;
         during(() -> {
             Nemesis.rest(edge, mayContinue);
+            // The last fault may wait until it has hit some requests.
+            storm.setExtended(true);
             nemesis.run(faults, calm, mayContinue);
+            storm.setExtended(false);
         });
     }
 
@@ -120,12 +123,20 @@ public final class StormRun {
         void run() throws IOException, InterruptedException;
     }
 
-    /** Runs the storm, and waits until the last fault is removed before the final phase. */
+    /**
+     * Runs the storm, and waits until the last fault is removed before the final phase. A fault
+     * that fails ends the load.
+     */
     private void during(Faulting faulting) throws InterruptedException {
         try (ExecutorService thread = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> work =
                     thread.submit(() -> {
-                        faulting.run();
+                        try {
+                            faulting.run();
+                        } catch (IOException | InterruptedException | RuntimeException | Error e) {
+                            storm.end();
+                            throw e;
+                        }
                         return List.<Event>of();
                     });
             storm.run(() -> await(work));

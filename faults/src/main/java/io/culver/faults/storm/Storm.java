@@ -35,6 +35,7 @@ public final class Storm {
     private final List<StormClient> devices = new ArrayList<>();
     private final AtomicLong begun = new AtomicLong();
     private volatile boolean isOver;
+    private volatile boolean isExtended;
 
     /** A step that a session repeats until it succeeds. */
     private interface Step {
@@ -53,6 +54,11 @@ public final class Storm {
     /** Stops the load: no session begins another operation. */
     public void end() {
         isOver = true;
+    }
+
+    /** While this is set, the load continues past its duration. */
+    public void setExtended(boolean isExtended) {
+        this.isExtended = isExtended;
     }
 
     /** Whether the load has stopped, or is about to. */
@@ -95,7 +101,7 @@ public final class Storm {
 
     private boolean mayContinue(long end) {
         return !isOver
-                && System.nanoTime() < end
+                && (isExtended || System.nanoTime() < end)
                 && begun.incrementAndGet() <= setting.operations();
     }
 
