@@ -77,8 +77,8 @@ name_modules() {
         printf '%s\n' "$line"
         case "$line" in
             '[INFO] Building '*'['*/*']')
-                module=${line#*Building }
-                printf '\nculver: [%s %s ' "${line##*\[}" "${module%% *}" >&2
+                building=${line#*Building }
+                printf '\nculver: [%s %s ' "${line##*\[}" "${building%% *}" >&2
                 ;;
             '[INFO] --- '*) printf . >&2 ;;
         esac

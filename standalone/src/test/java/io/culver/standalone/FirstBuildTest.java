@@ -53,6 +53,7 @@ class FirstBuildTest {
                         "culver",
                         ".mvn/jdk.sh",
                         ".mvn/build.sh",
+                        "perf/launch",
                         "deploy/archive/launch.sh",
                         "standalone/src/main/java/io/culver/standalone/DemoPorts.java",
                         "standalone/src/main/java/io/culver/standalone/package-info.java")) {
@@ -92,6 +93,22 @@ class FirstBuildTest {
                     output);
             assertFalse(output.contains("building"), output);
         }
+    }
+
+    @Test
+    void aProgramOfPerfGetsItsLibrariesAfterTheBuild() throws IOException, InterruptedException {
+        script(
+                "mvnw",
+                "mkdir -p standalone/target faults/target; echo '[INFO] Building culver-faults 0.4.0 [9/9]'");
+        script("culver", "");
+        script("jdk/bin/java", "echo \"$@\"");
+        ProcessBuilder launch =
+                culver().command(checkout.resolve("perf/launch").toString(), "faults", "Main");
+
+        String arguments = output(launch.start(), 0).getLast();
+
+        assertTrue(
+                arguments.contains(checkout.toRealPath() + "/faults/target/lib/* Main"), arguments);
     }
 
     @Test
