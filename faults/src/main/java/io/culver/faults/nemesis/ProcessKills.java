@@ -36,7 +36,7 @@ final class ProcessKills {
         CassandraProcess node = context.any(context.cluster().cassandras());
         node.kill();
         context.sleep();
-        node.restart();
+        restartFirst(node);
         return context.cluster().name(node);
     }
 
@@ -77,10 +77,7 @@ final class ProcessKills {
         }
     }
 
-    /**
-     * Starts a node with precedence over the storm's other processes, because a quorum may depend
-     * on it.
-     */
+    /** Starts a node with precedence over the storm's other processes. */
     private static void restartFirst(CassandraProcess node)
             throws IOException, InterruptedException {
         Priority.first(node.launch());
@@ -117,7 +114,7 @@ final class ProcessKills {
             for (CassandraProcess node : cassandras) {
                 turns.add(turn(context.cluster().name(node), begun));
                 node.stop();
-                node.restart();
+                restartFirst(node);
             }
         }
         return String.join(", ", turns);
