@@ -42,6 +42,7 @@ public final class Settings implements AutoCloseable {
         all.putAll(values);
         all.put("micronaut.server.host", all.get("culver.management.address"));
         all.put("micronaut.server.port", all.get("culver.management.port"));
+        all.put("micronaut.server.netty.parent.shutdown-quiet-period", "0s");
         all.put("endpoints.all.enabled", false);
         all.put("endpoints.health.enabled", true);
         all.put("endpoints.health.sensitive", false);

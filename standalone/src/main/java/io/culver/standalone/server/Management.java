@@ -7,6 +7,7 @@ import io.culver.standalone.config.ManagementSettings;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
 import io.micronaut.http.server.exceptions.ServerStartupException;
+import io.micronaut.http.server.netty.NettyEmbeddedServer;
 import io.micronaut.inject.qualifiers.Qualifiers;
 import io.micronaut.management.health.indicator.HealthIndicator;
 import io.micronaut.runtime.server.EmbeddedServer;
@@ -97,7 +98,8 @@ final class Management implements AutoCloseable {
         EmbeddedServer server = settings.context().getBean(EmbeddedServer.class);
         RequestDeadline.set(server, deadline);
         try {
-            stop = server.start()::stop;
+            // Unlike stop(), this waits until the port is closed.
+            stop = ((NettyEmbeddedServer) server.start())::stopServerOnly;
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(
                     "culver.management.port: " + BindFailure.text(address, failure), failure);

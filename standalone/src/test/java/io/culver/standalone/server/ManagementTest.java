@@ -33,6 +33,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -100,6 +101,24 @@ class ManagementTest {
             Instant deadline = Instant.now().plus(TIMEOUT);
             while (!get("/prometheus").body().contains("uri=\"/health")) {
                 assertTrue(Instant.now().isBefore(deadline));
+            }
+        }
+    }
+
+    @RepeatedTest(10)
+    void freesItsPortBeforeItHasStopped() throws IOException {
+        try (Settings settings =
+                Settings.of(
+                        Map.of(
+                                "culver.management.enabled",
+                                true,
+                                "culver.management.port",
+                                port))) {
+            try (var management = new Management(settings)) {
+                assertTrue(management.start().isPresent());
+            }
+            try (var next = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+                assertTrue(next.isBound());
             }
         }
     }
