@@ -14,6 +14,7 @@ import io.culver.node.event.ReceiverName;
 import io.culver.node.event.ShowReceiver;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.EarlierVersion;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.WebhookServer;
@@ -35,10 +36,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mailbox nodes are killed while events wait. Each message must be reported, in their order. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof(group = ProofGroup.CASSANDRA, minutes = 6)
 class EventsIT {
     private static final int APPENDED_AT_ONCE = 100;
     private static final String SETTING = "http: {private-targets: 127.0.0.1}";
@@ -129,6 +131,44 @@ class EventsIT {
             await(count);
             check(count);
             fetch(data.get(1 - killed), count);
+        }
+    }
+
+    /**
+     * Both receivers were added by 0.3. One returns during the upgrade; the other reads after it.
+     */
+    @Test
+    @Timeout(900)
+    void eventsThatWaitSurviveARollingUpgrade() throws Exception {
+        int inAStep = 200;
+        Path earlier = EarlierVersion.THIRD.checkout();
+        List<Integer> ports = List.of(CulverProcess.freePort(), CulverProcess.freePort());
+        try (var cluster = new Cluster(folder, CassandraNode.shared(), "upgraded_events")) {
+            cluster.route(ports);
+            cluster.configure(SETTING);
+            cluster.use(arguments -> CulverProcess.startIn(earlier, arguments));
+            CulverProcess first = cluster.startMailbox(ports.getFirst());
+            CulverProcess last = cluster.startMailbox(ports.getLast());
+            var _ = cluster.startFrontend(ports.getFirst(), port);
+            Path data = Cluster.data(folder, "mailbox", ports.getFirst(), 0);
+            add(data, "called", Optional.of(new ReceiverAddress(receiver.address().toString())));
+            add(data, "fetching", Optional.empty());
+            append(0, inAStep);
+
+            cluster.use(CulverProcess::start);
+            first.kill();
+            append(inAStep, inAStep); // by the node of 0.3
+            var _ = cluster.startMailbox(ports.getFirst());
+            append(2 * inAStep, inAStep); // by either
+            last.kill();
+            append(3 * inAStep, inAStep); // by the new node
+            receiver.start();
+            var _ = cluster.startMailbox(ports.getLast());
+            append(4 * inAStep, inAStep);
+
+            await(5 * inAStep);
+            check(5 * inAStep);
+            fetch(data, 5 * inAStep);
         }
     }
 
