@@ -98,8 +98,8 @@ final class Management implements AutoCloseable {
         EmbeddedServer server = settings.context().getBean(EmbeddedServer.class);
         RequestDeadline.set(server, deadline);
         try {
-            // Unlike stop(), this waits until the port is closed.
-            stop = ((NettyEmbeddedServer) server.start())::stopServerOnly;
+            var started = (NettyEmbeddedServer) server.start();
+            stop = () -> stop(started);
         } catch (ServerStartupException failure) {
             throw new ConfigurationException(
                     "culver.management.port: " + BindFailure.text(address, failure), failure);
@@ -107,6 +107,12 @@ final class Management implements AutoCloseable {
         var listening = new InetSocketAddress(address.getAddress(), server.getPort());
         threads.execute(() -> warmUp(listening));
         return Optional.of(listening);
+    }
+
+    /** Returns when the port is free. Micronaut's {@code stop()} returns earlier. */
+    private static void stop(NettyEmbeddedServer server) {
+        var _ = server.shutdownGracefully(); // closes the port; does not wait for connections
+        var _ = server.stopServerOnly(); // waits for the thread that does so
     }
 
     /** Makes the first request, which loads classes for longer than many probes wait. */

@@ -105,7 +105,7 @@ class ManagementTest {
         }
     }
 
-    @RepeatedTest(10)
+    @RepeatedTest(20)
     void freesItsPortBeforeItHasStopped() throws IOException {
         try (Settings settings =
                 Settings.of(
