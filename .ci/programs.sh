@@ -3,7 +3,7 @@
 # The clients that standalone/src/test/clients drives; Dovecot, which tests compare with and import from; Postfix, which delivers mail.
 clients=(
     chromium-driver curl dovecot-imapd dovecot-sieve getmail6 imapfilter interimap isync libio-socket-ssl-perl libmail-imapclient-perl
-    fetchmail mpop neomutt offlineimap3 postfix roundcube-core roundcube-sqlite3 swaks thunderbird tmux xvfb
+    fetchmail libsodium23 mpop neomutt offlineimap3 postfix roundcube-core roundcube-sqlite3 swaks thunderbird tmux xvfb
 )
 if ! dpkg -s "${clients[@]}" >/dev/null 2>&1; then
     apt-get update -qq

@@ -304,6 +304,9 @@ culver:
     # The minimum length of a password that a user chooses. An operator's commands accept any length. See
     # docs/operating/logins.md#passwords-that-users-choose.
     password-length: 8
+    # How many cores of a mailbox node may hash passwords at a time; each takes 19 MiB. With 0, half of the
+    # cores do, and the others remain for mail when many users log in at once.
+    hashing-cores: 0
 
   # The quota of accounts for which `./culver account quota` has set none. Each value can be `unlimited`. Set
   # the same values in all mailbox nodes.

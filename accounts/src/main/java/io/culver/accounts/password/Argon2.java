@@ -3,9 +3,15 @@ package io.culver.accounts.password;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.model.DataSize;
 import io.culver.model.Secret;
+import java.lang.ref.SoftReference;
 import java.security.MessageDigest;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.random.RandomGenerator;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /** Argon2, the memory-hard password hash. New hashes are Argon2id. RFC 9106 */
@@ -16,6 +22,15 @@ final class Argon2 {
     private static final int LANES = 1;
     private static final int SALT_OCTETS = 16;
     private static final int HASH_OCTETS = 32;
+
+    /** Blocks of 1 KiB: enough for Culver's own hashes. */
+    private static final int POOLED_BLOCKS = 20 * 1024;
+
+    /**
+     * The memory of hashes that have ended: at most as many as ran at a time. The JVM frees it if
+     * it is unused or the heap is short.
+     */
+    private static final Deque<SoftReference<BlockPool>> unused = new ConcurrentLinkedDeque<>();
 
     private final RandomGenerator random;
     private final PhcString.Cost cost;
@@ -69,6 +84,17 @@ final class Argon2 {
 
     private static byte[] derive(
             Secret password, PhcString.Kind kind, PhcString.Cost cost, byte[] salt, int octets) {
+        return Sodium.INSTALLED
+                .flatMap(it -> it.derive(password, kind, cost, salt, octets))
+                .orElseGet(() -> deriveInJava(password, kind, cost, salt, octets));
+    }
+
+    static byte[] deriveInJava(
+            Secret password, PhcString.Kind kind, PhcString.Cost cost, byte[] salt, int octets) {
+        BlockPool memory =
+                Optional.ofNullable(unused.pollFirst())
+                        .map(SoftReference::get)
+                        .orElseGet(() -> new FixedBlockPool(POOLED_BLOCKS));
         int type =
                 switch (kind) {
                     case ARGON2I -> Argon2Parameters.ARGON2_i;
@@ -82,9 +108,11 @@ final class Argon2 {
                         .withIterations(cost.passes())
                         .withParallelism(cost.lanes())
                         .withSalt(salt)
+                        .withBlockPool(memory)
                         .build());
         byte[] hash = new byte[octets];
         generator.generateBytes(password.reveal(), hash);
+        unused.addFirst(new SoftReference<>(memory));
         return hash;
     }
 }

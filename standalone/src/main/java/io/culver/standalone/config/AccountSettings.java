@@ -1,5 +1,6 @@
 package io.culver.standalone.config;
 
+import io.culver.accounts.AccountsConfig;
 import io.culver.node.account.PasswordRules;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
@@ -8,8 +9,18 @@ import jakarta.inject.Singleton;
 @Singleton
 public record AccountSettings(
         @Property(name = "culver.accounts.default-domain") String defaultDomain,
-        @Property(name = "culver.accounts.password-length") int passwordLength) {
+        @Property(name = "culver.accounts.password-length") int passwordLength,
+        @Property(name = "culver.accounts.hashing-cores") int hashingCores) {
     private static final int PASSWORD_LENGTH_MAX = 128;
+    private static final int HASHING_CORES_MAX = 1024;
+
+    /** How many passwords are hashed at a time. Fails with {@link ConfigurationException}. */
+    public int hashingThreads() {
+        int cores =
+                NumberRange.between(
+                        0, HASHING_CORES_MAX, "culver.accounts.hashing-cores", hashingCores);
+        return cores == 0 ? AccountsConfig.HASHING_THREADS : cores;
+    }
 
     /** Fails with {@link ConfigurationException}. */
     public PasswordRules passwordRules() {
