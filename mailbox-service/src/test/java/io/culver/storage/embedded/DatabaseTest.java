@@ -3,6 +3,7 @@ package io.culver.storage.embedded;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -83,6 +85,31 @@ class DatabaseTest {
                     .join();
         }
         assertEquals(List.of(false), areVirtual);
+    }
+
+    /** The range has rows in memory, in a cached block and on the disk. None may be left out. */
+    @Test
+    void readsFewRowsOnTheCallersThreadOnceAllAreCached(@TempDir Path directory) throws Exception {
+        try (Database database = open(directory)) {
+            for (byte i = 1; i < 20; i++) {
+                database.putUnsynced(ColumnFamily.DEFAULT, new byte[] {9, i}, filled(1_000, i));
+            }
+        }
+        compact(EmbeddedConfig.in(directory), DataDirectory.database(directory));
+        Thread caller = Thread.currentThread();
+        try (Database database = open(directory)) {
+            database.write(batch -> batch.put(ColumnFamily.DEFAULT, KEY, KEY));
+            assertTrue(database.get(ColumnFamily.DEFAULT, new byte[] {9, 1}).isPresent());
+            for (boolean isCached : List.of(false, true)) {
+                assertEquals(
+                        Collections.nCopies(20, isCached),
+                        database.scanFew(
+                                ColumnFamily.DEFAULT,
+                                KEY,
+                                AFTER,
+                                (_, _) -> caller.equals(Thread.currentThread())));
+            }
+        }
     }
 
     /** Small values are in the tables, large ones in files of their own. */

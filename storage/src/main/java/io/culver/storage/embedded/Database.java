@@ -162,6 +162,14 @@ public final class Database implements AutoCloseable {
     }
 
     /**
+     * All rows of a range that has few. If they are cached, no other thread is used; if not, the
+     * reader may get a row twice.
+     */
+    public <T> List<T> scanFew(ColumnFamily family, byte[] from, byte[] to, RowReader<T> reader) {
+        return reads.scanFew(family, from, to, reader);
+    }
+
+    /**
      * Writes a batch synchronously: it is durable on return, and so are all earlier writes. Fails
      * with {@code OUTCOME_UNKNOWN} if the batch may exist after a restart although writing it
      * failed.
@@ -255,6 +263,7 @@ public final class Database implements AutoCloseable {
         rocks.close();
         synced.close();
         unsynced.close();
+        reads.close();
         tuning.close();
         lastSync.close();
     }

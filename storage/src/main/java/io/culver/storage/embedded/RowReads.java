@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.Holder;
 import org.rocksdb.ReadOptions;
+import org.rocksdb.ReadTier;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
@@ -17,13 +17,14 @@ import org.rocksdb.Slice;
 
 /**
  * Reads the rows of a {@link Database}. A row that is in memory is read on the caller's thread;
- * other rows and scans are read on the threads for the disk. Thread-safe.
+ * other rows and long scans are read on the threads for the disk. Thread-safe.
  */
 final class RowReads {
     private final RocksDB rocks;
     private final Map<ColumnFamily, ColumnFamilyHandle> families;
     private final WriteQueue writes;
     private final RocksGuard guard;
+    private final ReadOptions memoryOnly = new ReadOptions().setReadTier(ReadTier.BLOCK_CACHE_TIER);
 
     RowReads(
             RocksDB rocks,
@@ -47,7 +48,8 @@ final class RowReads {
         List<Cached> cached = new ArrayList<>(keys.size());
         List<byte[]> others = new ArrayList<>();
         for (byte[] key : keys) {
-            Cached value = cached(family, key);
+            // A miss costs an exception, so the rows after the first one are read with it.
+            Cached value = others.isEmpty() ? cached(family, key) : carried(family, key);
             cached.add(value);
             if (value.mayBeOnDisk) {
                 others.add(key);
@@ -74,19 +76,50 @@ final class RowReads {
 
     /** Reads memory only, so that this thread need not wait for the disk. */
     private Cached cached(ColumnFamily family, byte[] key) {
-        Optional<byte[]> carried = writes.carried(family, key);
-        if (carried.isPresent()) {
-            return new Cached(carried, false);
+        Cached carried = carried(family, key);
+        if (!carried.mayBeOnDisk) {
+            return carried;
         }
+        return inMemory(
+                        () -> {
+                            byte[] value = rocks.get(families.get(family), memoryOnly, key);
+                            // An empty value can also mean that the index of a table is on the
+                            // disk.
+                            return value != null && value.length == 0
+                                    ? carried
+                                    : new Cached(Optional.ofNullable(value), false);
+                        })
+                .orElse(carried);
+    }
+
+    private Cached carried(ColumnFamily family, byte[] key) {
+        Optional<byte[]> value = writes.carried(family, key);
+        return new Cached(value, value.isEmpty());
+    }
+
+    /**
+     * Empty if the read needs the disk. That includes failures, which the read from the disk
+     * reports.
+     */
+    private <T> Optional<T> inMemory(RocksGuard.Call<T> read) {
         return guard.readHere(() -> {
-            var holder = new Holder<byte[]>();
-            boolean mayExist = rocks.keyMayExist(families.get(family), key, holder);
-            // An empty value can also mean that the index of a table is on the disk.
-            Optional<byte[]> value =
-                    Optional.ofNullable(holder.getValue()).filter(it -> it.length > 0);
-            return new Cached(value, mayExist && value.isEmpty());
+            try {
+                return Optional.of(read.run());
+            } catch (RocksDBException _) {
+                return Optional.empty();
+            }
         });
     }
+
+    /** All rows of a short range, on the caller's thread if they are in memory. */
+    <T> List<T> scanFew(ColumnFamily family, byte[] from, byte[] to, RowReader<T> reader) {
+        var range = new Range(family, from, to, Integer.MAX_VALUE, Long.MAX_VALUE);
+        return inMemory(() -> rows(range, ReadTier.BLOCK_CACHE_TIER, reader))
+                .orElseGet(() -> guard.read(() -> rows(range, ReadTier.READ_ALL_TIER, reader)));
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Range(ColumnFamily family, byte[] from, byte[] to, int limit, long octetsMax) {}
 
     /**
      * Ends after {@code limit} rows, or with the row with which the values reach {@code octetsMax}.
@@ -98,24 +131,25 @@ final class RowReads {
             int limit,
             long octetsMax,
             RowReader<T> reader) {
-        return guard.read(() -> rows(family, from, to, limit, octetsMax, reader));
+        var range = new Range(family, from, to, limit, octetsMax);
+        return guard.read(() -> rows(range, ReadTier.READ_ALL_TIER, reader));
     }
 
-    private <T> List<T> rows(
-            ColumnFamily family,
-            byte[] from,
-            byte[] to,
-            int limit,
-            long octetsMax,
-            RowReader<T> reader)
+    private <T> List<T> rows(Range range, ReadTier tier, RowReader<T> reader)
             throws RocksDBException {
-        try (var end = new Slice(to);
-                var options = new ReadOptions().setIterateUpperBound(end);
-                RocksIterator at = rocks.newIterator(families.get(family), options)) {
+        try (var end = new Slice(range.to);
+                var options =
+                        new ReadOptions()
+                                .setIterateUpperBound(end)
+                                .setReadTier(tier)
+                                // Closing an iterator may delete files.
+                                .setBackgroundPurgeOnIteratorCleanup(
+                                        tier == ReadTier.BLOCK_CACHE_TIER);
+                RocksIterator at = rocks.newIterator(families.get(range.family), options)) {
             List<T> rows = new ArrayList<>();
             long octets = 0;
-            at.seek(from);
-            while (at.isValid() && rows.size() < limit && octets < octetsMax) {
+            at.seek(range.from);
+            while (at.isValid() && rows.size() < range.limit && octets < range.octetsMax) {
                 byte[] value = at.value();
                 rows.add(reader.read(at.key(), value));
                 octets += value.length;
@@ -124,5 +158,10 @@ final class RowReads {
             at.status();
             return rows;
         }
+    }
+
+    /** Must not be called before the guard is closed. */
+    void close() {
+        memoryOnly.close();
     }
 }

@@ -22,11 +22,10 @@ final class EmbeddedCredentialStore implements CredentialStore {
 
     @Override
     public List<StoredCredential> list(AccountId account) {
-        return database.scan(
+        return database.scanFew(
                 ColumnFamily.DEFAULT,
                 SmallTable.CREDENTIAL.key(account.value()),
                 SmallTable.CREDENTIAL.end(account.value()),
-                Integer.MAX_VALUE,
                 (key, value) ->
                         new StoredCredential(
                                 new String(SmallTable.rest(key), StandardCharsets.US_ASCII),
