@@ -432,6 +432,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         if (state instanceof FramingState.Message message) {
             if (!message.isExpected) {
+                command.disconnect();
                 nextCommand(); // the client is not asked for the message, and never sends it
                 return;
             }

@@ -9,10 +9,12 @@ import io.culver.imap.session.DisconnectedException;
 import io.culver.imap.wire.Frame;
 import io.culver.imap.wire.LiteralStream;
 import io.culver.model.DataSize;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Future;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -21,6 +23,10 @@ import java.util.function.BooleanSupplier;
  * A message on its way from the event loop, which adds pieces, to the command that reads them. At
  * most about {@link FrontendLimits#STREAM_WINDOW} octets wait here: the event loop stops reading
  * while {@link #isFull}. Thread-safe.
+ *
+ * <p>A message that fits into one piece wakes its reader once, when the line after it has arrived,
+ * too. The event loop watches for a silent client: a wait with a time limit would wake the JVM's
+ * timer twice.
  */
 final class IncomingLiteral implements LiteralStream {
 
@@ -46,12 +52,23 @@ final class IncomingLiteral implements LiteralStream {
     private Optional<Status> rejection = Optional.empty();
     private boolean isAccepted;
 
+    private boolean isAwaited;
+    private boolean isStalled;
+
+    /**
+     * When the reader began to wait or the last piece arrived, by {@link MessageControl#nanoTime}.
+     */
+    private long silentSince;
+
+    private Future<?> nextCheck;
+
     IncomingLiteral(
             LiteralHeader header, MessageControl control, Duration stallTimeout, LimitHits hits) {
         this.header = header;
         this.control = control;
         this.stallTimeout = stallTimeout;
         this.hits = hits;
+        nextCheck = control.after(stallTimeout.toNanos(), this::checkStall);
     }
 
     @Override
@@ -81,8 +98,8 @@ final class IncomingLiteral implements LiteralStream {
     public Optional<byte[]> next() {
         lock.lock();
         try {
-            await(() -> !pieces.isEmpty() || hasEnded);
-            byte[] piece = pieces.poll();
+            await(() -> hasEnded || (!isSmall() && !pieces.isEmpty()));
+            byte[] piece = isSmall() && pieces.size() > 1 ? takeAll() : pieces.poll();
             if (piece != null) {
                 boolean wasFull = isFull();
                 waiting -= piece.length;
@@ -94,6 +111,17 @@ final class IncomingLiteral implements LiteralStream {
         } finally {
             lock.unlock();
         }
+    }
+
+    private boolean isSmall() {
+        return header.size() <= FrontendLimits.STREAM_PIECE;
+    }
+
+    private byte[] takeAll() {
+        ByteBuffer all = ByteBuffer.allocate(waiting);
+        pieces.forEach(all::put);
+        pieces.clear();
+        return all.array();
     }
 
     @Override
@@ -109,21 +137,34 @@ final class IncomingLiteral implements LiteralStream {
 
     private void await(BooleanSupplier condition) {
         try {
-            long left = stallTimeout.toNanos();
+            isAwaited = true;
+            silentSince = control.nanoTime();
             while (!condition.getAsBoolean()) {
                 if (isDisconnected) {
                     throw new DisconnectedException("client has disconnected");
                 }
-                if (left <= 0) {
+                if (isStalled) {
                     hits.count(ClientLimit.STALL);
                     throw new DisconnectedException("client has stopped sending a literal");
                 }
-                left = changed.awaitNanos(left);
+                changed.await();
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new DisconnectedException("interrupted");
+        } finally {
+            isAwaited = false;
         }
+    }
+
+    private void checkStall() {
+        change(() -> {
+            long left = stallTimeout.toNanos() - (isAwaited ? control.nanoTime() - silentSince : 0);
+            isStalled = left <= 0;
+            if (!isStalled) {
+                nextCheck = control.after(left, this::checkStall);
+            }
+        });
     }
 
     @Override
@@ -132,6 +173,10 @@ final class IncomingLiteral implements LiteralStream {
         try {
             pieces.clear();
             waiting = 0;
+
+            if (rest.filter(it -> it.stream().isEmpty()).isPresent()) {
+                return; // the whole command has been decoded
+            }
         } finally {
             lock.unlock();
         }
@@ -142,6 +187,7 @@ final class IncomingLiteral implements LiteralStream {
         change(() -> {
             pieces.add(piece);
             waiting += piece.length;
+            silentSince = control.nanoTime();
         });
     }
 
@@ -182,7 +228,14 @@ final class IncomingLiteral implements LiteralStream {
         lock.lock();
         try {
             change.run();
-            changed.signalAll();
+            boolean isLast =
+                    rest.isPresent() || rejection.isPresent() || isDisconnected || isStalled;
+            if (isLast) {
+                nextCheck.cancel(false);
+            }
+            if (isLast || !isSmall()) {
+                changed.signalAll();
+            }
         } finally {
             lock.unlock();
         }

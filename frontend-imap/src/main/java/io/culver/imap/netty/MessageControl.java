@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import io.culver.imap.protocol.Dialect;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Reports to framing what a command does with its messages. All messages of a command share one
@@ -39,6 +41,15 @@ final class MessageControl {
     /** Skips the rest of the command. */
     void finish() {
         onEventLoop(() -> decoder.skipRest(this));
+    }
+
+    /** The event loop's clock. */
+    long nanoTime() {
+        return context.executor().ticker().nanoTime();
+    }
+
+    Future<?> after(long nanos, Runnable task) {
+        return context.executor().schedule(task, nanos, TimeUnit.NANOSECONDS);
     }
 
     private void onEventLoop(Runnable change) {

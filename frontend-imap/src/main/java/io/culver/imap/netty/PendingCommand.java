@@ -104,7 +104,7 @@ final class PendingCommand {
 
     /** Ignores the rest of the command, as it has been answered. */
     void ignoreRest() {
-        message = null;
+        disconnect();
         isAnswered = true;
         reject(Status.bad("Command was answered before its end"));
     }
