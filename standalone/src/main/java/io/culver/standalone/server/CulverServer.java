@@ -11,7 +11,6 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.Role;
 import io.culver.standalone.config.Settings;
-import io.grpc.ManagedChannel;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
@@ -21,7 +20,6 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.Optional;
-import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -155,12 +153,12 @@ public final class CulverServer implements AutoCloseable {
 
     /** All roles in one process, connected by in-process channels. */
     private void startAll() throws IOException {
-        String unique = UUID.randomUUID().toString();
-        Nodes searchNode = inProcessNode("search-" + unique);
+        var searchService = new LocalService(process);
         // Closed after the search service, which uploads its index copies when it stops.
-        Nodes mailboxNode = inProcessNode("mailbox-" + unique);
-        mailbox.startInProcess("mailbox-" + unique, searchNode);
-        search.startInProcess("search-" + unique, mailboxNode);
+        var mailboxService = new LocalService(process);
+        Nodes mailboxNode = mailboxService.node();
+        mailbox.startInProcess(mailboxService, searchService.node());
+        search.startInProcess(searchService, mailboxNode);
         frontends.startImap(mailboxNode);
         if (settings.lmtp().enabled()) {
             frontends.startLmtp(mailboxNode);
@@ -169,12 +167,6 @@ public final class CulverServer implements AutoCloseable {
         if (settings.http().enabled()) {
             HttpRole.start(process, mailboxNode);
         }
-    }
-
-    private Nodes inProcessNode(String name) {
-        ManagedChannel channel = GrpcServers.inProcessChannel(name);
-        closers.add(GrpcServers.closing(channel));
-        return Nodes.one(process.tracing().calling(channel));
     }
 
     /** The mailbox nodes, one of which a front end needs before it is ready. */

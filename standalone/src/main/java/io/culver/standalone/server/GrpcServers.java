@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 /** gRPC servers and channels, inside the process and between processes. */
 final class GrpcServers {
     private static final int METADATA_OCTETS_MAX = 8 * 1024;
-    private static final long DRAIN_SECONDS = 10;
+    static final long DRAIN_SECONDS = 10;
 
     /**
      * From 30 days on, gRPC never makes a channel idle. An idle channel forgets which nodes are up.
@@ -42,21 +42,7 @@ final class GrpcServers {
     private GrpcServers() {}
 
     static Server inProcess(String name, List<ServerServiceDefinition> services, Executor threads) {
-        return inProcess(InProcessServerBuilder.forName(name).executor(threads), name, services);
-    }
-
-    /** The same, but callers handle some of their calls themselves. */
-    static Server inProcess(
-            String name, List<ServerServiceDefinition> services, LocalCallThreads threads) {
-        var builder =
-                InProcessServerBuilder.forName(name)
-                        .executor(threads) // looks up methods
-                        .callExecutor(threads);
-        return inProcess(builder, name, services);
-    }
-
-    private static Server inProcess(
-            InProcessServerBuilder builder, String name, List<ServerServiceDefinition> services) {
+        var builder = InProcessServerBuilder.forName(name).executor(threads);
         services.forEach(builder::addService);
         return started(builder.build(), name);
     }

@@ -96,8 +96,8 @@ final class MailboxRole {
         start(started);
     }
 
-    /** Starts a service that only this process calls, by an in-process channel of this name. */
-    void startInProcess(String name, Nodes search) throws IOException {
+    /** Starts a service that only this process calls. */
+    void startInProcess(LocalService local, Nodes search) throws IOException {
         var started =
                 new Administration(
                         process,
@@ -108,14 +108,10 @@ final class MailboxRole {
                                         new Surroundings(
                                                 process.data(), own, search, Optional.empty())));
         MailboxNode node = started.node();
-        Server server =
-                GrpcServers.inProcess(
-                        name,
-                        tracing.serving(node.services()),
-                        new LocalCallThreads(
-                                EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
-                                node.core().threads()));
-        closers.add(GrpcServers.closing(server));
+        local.start(
+                tracing.serving(node.services()),
+                EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
+                node.core().threads());
         start(started);
     }
 
@@ -171,7 +167,7 @@ final class MailboxRole {
         try {
             var accounts =
                     new AccountsConfig(
-                            AccountsConfig.HASHING_THREADS,
+                            settings.accounts().hashingThreads(),
                             AccountsConfig.HASH_MEMORY,
                             settings.accounts().checkedDomain(),
                             LoginConfigs.usesScram(settings.login()),

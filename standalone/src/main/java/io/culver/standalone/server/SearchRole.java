@@ -51,14 +51,10 @@ final class SearchRole {
         process.listens("search", address);
     }
 
-    /** Starts a service that only this process calls, by an in-process channel of this name. */
-    void startInProcess(String name, Nodes mailbox) {
-        Server server =
-                GrpcServers.inProcess(
-                        name,
-                        served(service(config(), mailbox)),
-                        new LocalCallThreads(Set.of(MethodType.UNARY), process.threads()));
-        closers.add(GrpcServers.closing(server));
+    /** Starts a service that only this process calls. */
+    void startInProcess(LocalService local, Nodes mailbox) {
+        local.start(
+                served(service(config(), mailbox)), Set.of(MethodType.UNARY), process.threads());
     }
 
     private List<ServerServiceDefinition> served(SearchService service) {
