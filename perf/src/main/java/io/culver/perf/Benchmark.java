@@ -56,6 +56,9 @@ public final class Benchmark {
     }
 
     private Measurements measurements(BenchmarkServers servers) throws IOException {
+        if (options.isCosts()) {
+            return new CostsRun(servers, options);
+        }
         if (options.isWaits()) {
             return new WaitsRun(servers, options);
         }

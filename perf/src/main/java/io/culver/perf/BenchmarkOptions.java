@@ -4,6 +4,7 @@ import io.culver.perf.server.Peer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -14,19 +15,21 @@ import java.util.Optional;
  * @param isQuick fewer messages and repetitions, and only measures that compare servers
  * @param isGrowth measures how the cost of commands grows with the mailbox
  * @param isWaits measures what people wait for
+ * @param isCosts measures what operations cost a new and a settled server
  * @param checkout has an earlier version to compare with
  * @param messages the number of messages in INBOX; the largest one if the growth is measured
  * @param isOnCassandra whether Culver uses Cassandra instead of the embedded store
  * @param peers the servers to compare with, none if the growth is measured; those that are not
  *     installed are left out
  * @param mbox mail to use instead of generated mail
- * @param only a part of the names of the measures to run; empty to run all
+ * @param only parts of the names of the measures to run, with commas between; empty to run all
  * @param given the options as they were typed, but without the directories of paths
  */
 record BenchmarkOptions(
         boolean isQuick,
         boolean isGrowth,
         boolean isWaits,
+        boolean isCosts,
         Optional<Path> checkout,
         int messages,
         boolean isOnCassandra,
@@ -35,7 +38,7 @@ record BenchmarkOptions(
         Optional<String> only,
         List<String> given) {
     static final String USAGE =
-            "perf/run [--quick] [--growth] [--waits] [--checkout DIR] [--messages N]"
+            "perf/run [--quick] [--growth] [--waits] [--costs] [--checkout DIR] [--messages N]"
                     + " [--mail MBOX]"
                     + " [--store embedded|cassandra]"
                     + " [--peers none|dovecot,dovecot-fts,dovecot-preparing,cyrus,james,embedded]"
@@ -56,6 +59,7 @@ record BenchmarkOptions(
         boolean isQuick = false;
         boolean isGrowth = false;
         boolean isWaits = false;
+        boolean isCosts = false;
         Optional<Path> checkout = Optional.empty();
         int messages = 0;
         boolean isOnCassandra = false;
@@ -69,6 +73,7 @@ record BenchmarkOptions(
                 case "--quick" -> isQuick = true;
                 case "--growth" -> isGrowth = true;
                 case "--waits" -> isWaits = true;
+                case "--costs" -> isCosts = true;
                 case "--checkout" -> checkout = Optional.of(file(value(option, rest)));
                 case "--messages" -> messages = number(option, value(option, rest));
                 case "--mail" -> mbox = Optional.of(file(value(option, rest)));
@@ -82,7 +87,7 @@ record BenchmarkOptions(
             messages =
                     isGrowth
                             ? isQuick ? MESSAGES_FULL : MESSAGES_GROWTH
-                            : isQuick || isWaits ? MESSAGES_QUICK : MESSAGES_FULL;
+                            : isQuick || isWaits || isCosts ? MESSAGES_QUICK : MESSAGES_FULL;
         }
         if (isGrowth) {
             peers = List.of();
@@ -91,6 +96,7 @@ record BenchmarkOptions(
                 isQuick,
                 isGrowth,
                 isWaits,
+                isCosts,
                 checkout,
                 messages,
                 isOnCassandra,
@@ -118,7 +124,8 @@ record BenchmarkOptions(
 
     /** Whether the measure with this name was requested. */
     boolean wants(String measure) {
-        return only.map(measure::contains).orElse(true);
+        return only.map(it -> Arrays.stream(it.split(",")).anyMatch(measure::contains))
+                .orElse(true);
     }
 
     private static String value(String option, Iterator<String> rest) {

@@ -2,6 +2,7 @@ package io.culver.perf;
 
 import io.culver.perf.server.Certificate;
 import io.culver.perf.server.CulverProcess;
+import io.culver.perf.server.Dovecot;
 import io.culver.perf.server.MailServer;
 import io.culver.perf.server.Peer;
 import io.culver.perf.server.StoreSetting;
@@ -78,6 +79,11 @@ final class BenchmarkServers implements AutoCloseable {
                                 Files.createTempDirectory(directory, peer + "-"),
                                 certificate))
                 : Optional.empty();
+    }
+
+    /** Dovecot in a directory of its own. */
+    MailServer dovecot(Dovecot.Kind kind) throws IOException {
+        return new Dovecot(Files.createTempDirectory(directory, "dovecot-"), certificate, kind);
     }
 
     /**

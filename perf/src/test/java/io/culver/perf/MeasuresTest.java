@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.perf.measure.BenchmarkMail;
 import io.culver.perf.measure.CommandCosts;
+import io.culver.perf.measure.CommandRate;
 import io.culver.perf.measure.Measure;
 import io.culver.perf.measure.Sizes;
 import io.culver.perf.report.Growth;
@@ -13,6 +14,7 @@ import io.culver.perf.report.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +51,9 @@ class MeasuresTest {
     @Test
     void eachMeasureReportsFigures() throws IOException, InterruptedException {
         var report = new Report();
-        for (Measure measure : Measures.compared(SIZES, mail.subList(0, SIZES.appends()))) {
+        List<Measure> measures = new ArrayList<>(CommandRate.all(SIZES));
+        measures.addAll(Measures.compared(SIZES, mail.subList(0, SIZES.appends())));
+        for (Measure measure : measures) {
             long before = rows(report);
             measure.run(culver, report);
             assertTrue(rows(report) > before, measure::name);

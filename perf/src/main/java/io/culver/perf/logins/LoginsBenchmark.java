@@ -7,6 +7,7 @@ import io.culver.model.DataSize;
 import io.culver.model.Secret;
 import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
+import io.culver.perf.report.Samples;
 import io.culver.perf.server.Dovecot;
 import io.culver.perf.server.LoginServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -18,7 +19,6 @@ import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 public final class LoginsBenchmark {
     private static final String PASSWORD = "correct horse";
     private static final List<String> USERS =
-            IntStream.range(0, 200).mapToObj(it -> "user" + it + "@example.org").toList();
+            IntStream.range(0, 600).mapToObj(it -> "user" + it + "@example.org").toList();
     private static final int ROUNDS = 3;
     private static final Duration ROUND = Duration.ofSeconds(4);
     private static final Duration WARM_UP = Duration.ofSeconds(30);
@@ -79,7 +79,7 @@ public final class LoginsBenchmark {
                             directory.resolve("slow"), byUser(_ -> "{ARGON2ID}" + hash), true)) {
                 var ours = new MtaLoad(culver, passwords);
                 var theirs = new MtaLoad(dovecot, passwords);
-                row("a password with Argon2id, the first time", ours.once(), theirs.once());
+                compareFirst(culver, dovecot);
                 compare("the same again", ours, theirs);
             }
             try (var dovecot =
@@ -96,6 +96,26 @@ public final class LoginsBenchmark {
         return table.toString();
     }
 
+    /** Each round has other users. */
+    private void compareFirst(LoginServer culver, LoginServer dovecot)
+            throws InterruptedException, ExecutionException {
+        double[] ours = new double[ROUNDS];
+        double[] theirs = new double[ROUNDS];
+        for (int i = 0; i < ROUNDS; i++) {
+            Map<String, String> passwords =
+                    USERS
+                            .subList(i * USERS.size() / ROUNDS, (i + 1) * USERS.size() / ROUNDS)
+                            .stream()
+                            .collect(Collectors.toMap(it -> it, _ -> PASSWORD));
+            ours[i] = new MtaLoad(culver, passwords).once();
+            theirs[i] = new MtaLoad(dovecot, passwords).once();
+        }
+        row(
+                "a password with Argon2id, the first time",
+                Samples.of(ours).median(),
+                Samples.of(theirs).median());
+    }
+
     /** The servers take turns; each figure is a median. */
     private void compare(String title, MtaLoad culver, MtaLoad dovecot)
             throws InterruptedException, ExecutionException {
@@ -105,9 +125,7 @@ public final class LoginsBenchmark {
             ours[i] = culver.during(ROUND);
             theirs[i] = dovecot.during(ROUND);
         }
-        Arrays.sort(ours);
-        Arrays.sort(theirs);
-        row(title, ours[ROUNDS / 2], theirs[ROUNDS / 2]);
+        row(title, Samples.of(ours).median(), Samples.of(theirs).median());
     }
 
     private void row(String title, double culver, double dovecot) {

@@ -37,8 +37,8 @@ public final class AppendRate implements Measure {
     public void run(MailServer server, Report report) throws InterruptedException {
         try (ImapClient client = server.login()) {
             TemporaryMailbox.create(client, MAILBOX);
-            Load.Outcome outcome = load.run(number -> new Appender(server.login(), number));
-            report.add(server.name(), rate, Samples.of(outcome.perSecond()));
+            Load.Outcome outcome =
+                    load.run(server, report, rate, number -> new Appender(server.login(), number));
             report.add(server.name(), latency, Samples.of(outcome.all()));
             TemporaryMailbox.delete(client, MAILBOX);
         }

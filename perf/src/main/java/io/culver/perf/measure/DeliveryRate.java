@@ -55,8 +55,7 @@ public final class DeliveryRate implements Measure {
             server.addAccounts(
                     IntStream.range(0, ACCOUNTS).mapToObj(DeliveryRate::recipient).toList());
         }
-        Load.Outcome outcome = load.run(_ -> new Sender(address.get()));
-        report.add(server.name(), rate, Samples.of(outcome.perSecond()));
+        Load.Outcome outcome = load.run(server, report, rate, _ -> new Sender(address.get()));
         report.add(server.name(), latency, Samples.of(outcome.all()));
     }
 

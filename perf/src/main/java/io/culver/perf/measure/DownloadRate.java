@@ -36,8 +36,8 @@ public final class DownloadRate implements Measure {
     @Override
     public void run(MailServer server, Report report) throws InterruptedException {
         Load.Outcome outcome =
-                sizes.load(CLIENTS).run(number -> new Reader(server.login(), number));
-        report.add(server.name(), RATE, Samples.of(outcome.perSecond()));
+                sizes.load(CLIENTS)
+                        .run(server, report, RATE, number -> new Reader(server.login(), number));
         report.add(server.name(), LATENCY, Samples.of(outcome.all()));
     }
 

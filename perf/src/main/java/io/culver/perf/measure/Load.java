@@ -1,5 +1,11 @@
 package io.culver.perf.measure;
 
+import io.culver.perf.report.Quantity;
+import io.culver.perf.report.Report;
+import io.culver.perf.report.Samples;
+import io.culver.perf.report.Unit;
+import io.culver.perf.server.MailServer;
+import io.culver.perf.server.Usage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +15,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Several clients that work at the same time, each as fast as it can.
@@ -56,6 +63,45 @@ record Load(int clients, Duration warmUp, Duration time) {
      * @throws IllegalStateException if a client fails
      */
     Outcome run(Connector connector) throws InterruptedException {
+        return run(connector, () -> {});
+    }
+
+    /**
+     * The same, and reports the rate. For a server that is observed, also reports the costs of one
+     * piece of work.
+     */
+    Outcome run(MailServer server, Report report, Quantity rate, Connector connector)
+            throws InterruptedException {
+        List<Usage> used = new ArrayList<>();
+        Outcome outcome = run(connector, () -> server.usage().ifPresent(used::add));
+        report.add(server.name(), rate, Samples.of(outcome.perSecond()));
+        if (!used.isEmpty()) {
+            Usage.Cost cost = used.getLast().since(used.getFirst());
+            double pieces = outcome.perSecond() * Timing.seconds(time);
+            report.add(
+                    server.name(),
+                    Quantity.of(rate.name() + ": processor time", Unit.MICROSECONDS),
+                    Samples.of(cost.nanos() / 1e3 / pieces));
+            report.add(
+                    server.name(),
+                    Quantity.of(rate.name() + ": the compiler's part", Unit.PERCENT),
+                    Samples.of(cost.compilerPercent()));
+            report.add(
+                    server.name(),
+                    Quantity.of(rate.name() + ": context switches", Unit.SWITCHES),
+                    Samples.of(cost.switches() / pieces));
+            report.add(
+                    server.name(),
+                    Quantity.of(rate.name() + ": syncs", Unit.SYNCS),
+                    Samples.of(cost.syncs() / pieces));
+        }
+        return outcome;
+    }
+
+    /**
+     * @param mark runs at the beginning and at the end of the measured time
+     */
+    private Outcome run(Connector connector, Runnable mark) throws InterruptedException {
         List<Client> connected = new ArrayList<>(clients);
         try (ExecutorService threads = Executors.newFixedThreadPool(clients)) {
             for (int i = 0; i < clients; i++) {
@@ -66,6 +112,10 @@ record Load(int clients, Duration warmUp, Duration time) {
             List<Future<List<Done>>> running = new ArrayList<>(clients);
             for (Client client : connected) {
                 running.add(threads.submit(() -> work(client, from, to)));
+            }
+            for (long moment : List.of(from, to)) {
+                TimeUnit.NANOSECONDS.sleep(moment - System.nanoTime());
+                mark.run();
             }
             List<Done> done = new ArrayList<>();
             for (Future<List<Done>> one : running) {

@@ -41,8 +41,11 @@ public final class MixtureRate implements Measure {
         Mixture mixture = Mixture.prepare(server, sizes, arriving);
         Load.Outcome outcome =
                 sizes.load(CLIENTS)
-                        .run(number -> mixture.client(server, MailSample.random(number)));
-        report.add(server.name(), RATE, Samples.of(outcome.perSecond()));
+                        .run(
+                                server,
+                                report,
+                                RATE,
+                                number -> mixture.client(server, MailSample.random(number)));
         List<Double> searches = outcome.millis().get(MixedClient.SEARCH_SUBJECT);
         if (searches != null) {
             Samples millis = Samples.of(searches);

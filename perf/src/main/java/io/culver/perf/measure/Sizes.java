@@ -65,6 +65,21 @@ public record Sizes(
                 FIRST);
     }
 
+    /** These sizes with another time before the measured one. */
+    public Sizes withWarmUp(Duration time) {
+        return new Sizes(
+                messages,
+                batch,
+                appends,
+                connections,
+                repetitions,
+                repeated,
+                restarts,
+                time,
+                load,
+                coldLoad);
+    }
+
     /** Several clients that work for the time of this run. */
     Load load(int clients) {
         return new Load(clients, warmUp, load);

@@ -39,8 +39,8 @@ public final class FigureFormat {
 
     /** How many times better our server is, in the median of all rounds, with their spread. */
     static String ofRatio(Samples better) {
-        if (better.min() <= 0) {
-            return ""; // a difference may be negative
+        if (better.min() <= 0 || !Double.isFinite(better.max())) {
+            return ""; // a difference may be negative, and a count zero
         }
         boolean isBetter = better.median() >= 1;
         double least = isBetter ? better.min() : 1 / better.max();

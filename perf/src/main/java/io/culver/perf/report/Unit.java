@@ -4,6 +4,10 @@ package io.culver.perf.report;
 public enum Unit {
     SECONDS("s", false),
     MILLISECONDS("ms", false),
+    MICROSECONDS("µs", false),
+    PERCENT("%", false),
+    SWITCHES("switches", false),
+    SYNCS("syncs", false),
     MESSAGES_PER_SECOND("messages/s", true),
     LOGINS_PER_SECOND("logins/s", true),
     SESSIONS_PER_SECOND("sessions/s", true),

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,9 @@ public final class CulverProcess implements MailServer {
     private final InetSocketAddress plain = FreePort.next();
     private final InetSocketAddress tls = FreePort.next();
     private final InetSocketAddress lmtp = FreePort.next();
+    private final Map<String, String> environment = new HashMap<>();
 
+    private Optional<Syncs> syncs = Optional.empty();
     private @Nullable ServerProcess process; // null while it is stopped
 
     /**
@@ -82,6 +86,11 @@ public final class CulverProcess implements MailServer {
         start(List.of());
     }
 
+    /** Sets a variable for the next starts. */
+    public void setEnvironment(String variable, String value) {
+        environment.put(variable, value);
+    }
+
     /** Starts the server with further options. */
     public void start(List<String> options) throws IOException, InterruptedException {
         List<String> command = serverCommand("serve");
@@ -116,10 +125,22 @@ public final class CulverProcess implements MailServer {
 
     private void startAndAwait(List<String> command) throws IOException, InterruptedException {
         Path log = directory.resolve("culver.log");
-        ServerProcess started =
-                ServerProcess.start(command, Map.of(JAVA_OPTIONS, javaOptions), log);
+        environment.put(JAVA_OPTIONS, javaOptions);
+        syncs.ifPresent(it -> environment.putAll(it.environment()));
+        ServerProcess started = ServerProcess.start(command, environment, log);
         process = started;
         started.await(() -> started.hasPrinted("ready"));
+    }
+
+    @Override
+    public Syncs observe() throws IOException, InterruptedException {
+        syncs = Optional.of(new Syncs(directory));
+        return syncs.get();
+    }
+
+    @Override
+    public Optional<Usage> usage() {
+        return syncs.map(Objects.requireNonNull(process, "not running")::usage);
     }
 
     @Override

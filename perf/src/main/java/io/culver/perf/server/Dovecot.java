@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -61,9 +62,34 @@ public final class Dovecot implements MailServer {
             date.sent hdr.date hdr.from hdr.to hdr.cc hdr.subject hdr.message-id hdr.references
             """;
 
-    /** What Dovecot does with new mail. */
+    /** One process holds all connections that are in IDLE. */
+    private static final String HIBERNATION =
+            """
+            imap_hibernate_timeout = 2s
+            service imap-hibernate {
+              unix_listener imap-hibernate {
+                mode = 0666
+              }
+            }
+            service imap {
+              unix_listener imap-master {
+                user = $default_internal_user
+              }
+            }
+            """;
+
+    /** Thousands of connections, and the library of {@link Syncs}. */
+    private static final String PROCESSES =
+            """
+            default_client_limit = 10000
+            default_vsz_limit = 2G
+            import_environment = $import_environment LD_PRELOAD
+            """;
+
+    /** What Dovecot does with new mail and idle clients. */
     public enum Kind {
         PLAIN("Dovecot", ""),
+        HIBERNATING("Dovecot with hibernation", HIBERNATION),
         INDEXED("Dovecot with Xapian", FULL_TEXT_SEARCH),
         PREPARING("Dovecot that prepares", PREPARATION);
 
@@ -81,6 +107,7 @@ public final class Dovecot implements MailServer {
         }
     }
 
+    private Optional<Syncs> syncs = Optional.empty();
     private @Nullable ServerProcess process; // null while it is stopped
 
     /**
@@ -151,7 +178,10 @@ public final class Dovecot implements MailServer {
         }
         List<String> command = List.of(PROGRAM.toString(), "-F", "-c", configuration().toString());
         ServerProcess started =
-                ServerProcess.start(command, Map.of(), directory.resolve("dovecot.out"));
+                ServerProcess.start(
+                        command,
+                        syncs.map(Syncs::environment).orElse(Map.of()),
+                        directory.resolve("dovecot.out"));
         process = started;
         started.await(this::greets);
     }
@@ -172,6 +202,7 @@ public final class Dovecot implements MailServer {
         Files.writeString(
                 configuration(),
                 kind.settings
+                        + PROCESSES
                         + configurationText()
                         + deliveryConfiguration()
                         + pop3Configuration());
@@ -280,6 +311,17 @@ public final class Dovecot implements MailServer {
                 .replace("@USER@", MAIL_USER)
                 .replace("@PORT@", Integer.toString(plain.getPort()))
                 .replace("@TLS_PORT@", Integer.toString(tls.getPort()));
+    }
+
+    @Override
+    public Syncs observe() throws IOException, InterruptedException {
+        syncs = Optional.of(new Syncs(directory));
+        return syncs.get();
+    }
+
+    @Override
+    public Optional<Usage> usage() {
+        return syncs.map(Objects.requireNonNull(process, "not running")::usage);
     }
 
     @Override

@@ -38,6 +38,16 @@ public interface MailServer extends AutoCloseable {
     /** Starts the server, or restarts it with the same mail. Returns when clients can log in. */
     void start() throws IOException, InterruptedException;
 
+    /** Makes {@link #usage} work from the next start on. */
+    default Syncs observe() throws IOException, InterruptedException {
+        throw new UnsupportedOperationException("the costs of " + name() + " are not measured");
+    }
+
+    /** What the running server has used; empty unless it is {@linkplain #observe observed}. */
+    default Optional<Usage> usage() {
+        return Optional.empty();
+    }
+
     /** Stops the server in an orderly way. Its mail stays. */
     void stop();
 

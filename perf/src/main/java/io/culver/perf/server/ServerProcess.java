@@ -68,6 +68,10 @@ final class ServerProcess {
         }
     }
 
+    Usage usage(Syncs syncs) {
+        return new Usage(process.toHandle(), syncs.count());
+    }
+
     long pid() {
         return process.pid();
     }
