@@ -189,7 +189,7 @@ final class WriteQueue implements AutoCloseable {
     /** Writes one batch. Returns whether it succeeded. */
     private boolean writeNext() {
         List<Write> group = new ArrayList<>();
-        Exception failure = new IllegalStateException("a write ended unexpectedly");
+        Exception failure = null;
         boolean isWritten = false;
         try (var changes = new WriteBatch()) {
             boolean isSynced = false;
@@ -217,7 +217,12 @@ final class WriteQueue implements AutoCloseable {
                 group.forEach(it -> it.done.complete(true));
             } else {
                 putBack(group);
-                fail(group, failure); // no caller waits for ever, whatever went wrong
+                // No caller waits for ever, whatever went wrong.
+                fail(
+                        group,
+                        failure != null
+                                ? failure
+                                : new IllegalStateException("a write ended unexpectedly"));
             }
         }
         return isWritten;
