@@ -18,8 +18,9 @@ short="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Dio.netty.tran
 
 # A server with all roles and the embedded store shares its machine: it collects garbage before it takes more memory, and
 # gives back what it has not used for half a minute. Nodes of a cluster have machines of their own, and on Cassandra such
-# a small heap would cost a fifth of the processor's time.
-thrifty="-XX:InitialRAMPercentage=0.4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:GCTimeRatio=1 \
+# a small heap would cost a fifth of the processor's time. A heap that has shrunk keeps 60 % free: with more than 45 % in use,
+# the collector would mark all the time.
+thrifty="-XX:InitialRAMPercentage=0.4 -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=60 -XX:GCTimeRatio=1 \
     -XX:G1PeriodicGCInterval=30000"
 
 # memory_options: prints those that depend on the system or the user's own. The C library returns what is free; the heap
@@ -28,7 +29,7 @@ memory_options() {
     [ ! -d /proc/self ] || printf '%s ' -XX:TrimNativeHeapInterval=10000
     case "${CULVER_JAVA_OPTS:-}${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}" in
         *-Xm* | *Heap*Size*) ;;
-        *) printf '%s ' -Xms96m ;;
+        *) printf '%s ' -Xms160m ;;
     esac
     case "$(cat /sys/kernel/mm/transparent_hugepage/enabled 2>/dev/null)" in
         *'[madvise]'*) printf '%s ' -XX:+UseTransparentHugePages ;;
