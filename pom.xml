@@ -311,6 +311,11 @@
         <version>${zstd.version}</version>
       </dependency>
       <dependency>
+        <groupId>com.goterl</groupId>
+        <artifactId>lazysodium-java</artifactId>
+        <version>5.2.0</version>
+      </dependency>
+      <dependency>
         <groupId>com.google.re2j</groupId>
         <artifactId>re2j</artifactId>
         <version>${re2j.version}</version>

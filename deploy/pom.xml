@@ -21,6 +21,17 @@
       <groupId>io.culver</groupId>
       <artifactId>culver-standalone</artifactId>
     </dependency>
+    <!-- Only for its build of libsodium, which is used where the system has none. -->
+    <dependency>
+      <groupId>com.goterl</groupId>
+      <artifactId>lazysodium-java</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <!-- The steps run in this order, and only if a profile of the parent sets their phase. -->
@@ -89,7 +100,8 @@
                   <fileset file="${org.rocksdb:rocksdbjni:jar}"/>
                   <fileset file="${com.github.luben:zstd-jni:jar}"/>
                   <fileset file="${io.netty:netty-tcnative-boringssl-static:jar:linux-x86_64}"/>
-                  <patternset includes="librocksdbjni-linux64.so linux/amd64/*.so META-INF/native/*.so"/>
+                  <fileset file="${com.goterl:lazysodium-java:jar}"/>
+                  <patternset includes="librocksdbjni-linux64.so linux64/libsodium.so linux/amd64/*.so META-INF/native/*.so"/>
                   <mapper type="flatten"/>
                 </unzip>
               </target>

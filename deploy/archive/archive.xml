@@ -93,6 +93,7 @@
         <exclude>io.culver:culver-standalone</exclude>
         <!-- These are in target/app, as deploy/pom.xml changes them, or in standalone/target/lib. -->
         <exclude>com.github.luben:zstd-jni</exclude>
+        <exclude>com.goterl:lazysodium-java</exclude>
         <exclude>io.netty:netty-tcnative-boringssl-static:jar:*:*</exclude>
         <exclude>info.picocli:*</exclude>
         <exclude>org.bouncycastle:*</exclude>

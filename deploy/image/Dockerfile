@@ -1,13 +1,12 @@
 # The image of all roles. In the root of the project, after ./mvnw package -Dmaven.test.skip=true:
 #   docker build -f deploy/image/Dockerfile -t culver:VERSION .
 FROM debian:bookworm-slim AS files
-RUN apt-get update && apt-get install -y --no-install-recommends libsodium23
 ADD deploy/target/culver-*-linux-x64.tar.gz /image/opt/
 
 # Of Debian, only the libraries that Culver needs, and a shell: no Perl and no package manager.
 RUN cd /image && mv opt/culver-* opt/culver && mkdir -p usr/bin usr/lib usr/lib64 usr/sbin var/lib/dpkg/status.d && \
     for package in base-files bash coreutils dash grep libacl1 libattr1 libc-bin libc6 libgcc-s1 libgmp10 \
-        libpcre2-8-0 libselinux1 libsodium23 libstdc++6 libtinfo6 zlib1g; do \
+        libpcre2-8-0 libselinux1 libstdc++6 libtinfo6 zlib1g; do \
         dpkg -s $package > var/lib/dpkg/status.d/$package && dpkg -L $package || exit 1; \
     done | sort -u | while read -r file; do [ ! -e "$file" ] || echo ".$file"; done | \
     tar -C / -c --no-recursion -T - ./etc/passwd ./etc/group ./etc/nsswitch.conf | tar -x && \

@@ -113,6 +113,11 @@ class ArchiveIT {
                         "--tls-port=0",
                         "--password=secret");
         command.environment().clear();
+        // Empty files hide the system's libsodium.
+        for (String library : List.of("libsodium.so", "libsodium.so.23", "libsodium.so.26")) {
+            Files.writeString(folder.resolve(library), "");
+        }
+        command.environment().put("LD_LIBRARY_PATH", folder.toString());
         Process process = command.redirectErrorStream(true).start();
         try (BufferedReader output = process.inputReader()) {
             int port = 0;
@@ -130,6 +135,9 @@ class ArchiveIT {
             try (ImapClient client = ImapClient.connectTlsTrustingAll(server)) {
                 var _ = client.read();
                 client.login("demo", "secret").orThrow();
+                assertTrue(
+                        Files.readString(Path.of("/proc/" + process.pid() + "/maps"))
+                                .contains("/app/native/libsodium.so"));
                 client.command("SELECT INBOX").orThrow();
                 assertTrue(
                         client.command("FETCH 1 BODY.PEEK[HEADER.FIELDS (SUBJECT)]")

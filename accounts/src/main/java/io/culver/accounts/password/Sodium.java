@@ -17,14 +17,19 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Argon2id by the system's libsodium, which takes about half of Java's time. Thread-safe. */
+/** Argon2id by libsodium, which takes about half of Java's time. Thread-safe. */
 @SuppressWarnings("restricted") // the launchers allow native code
 final class Sodium {
     private static final Logger log = LoggerFactory.getLogger(Sodium.class);
 
-    /** Empty if the system has no libsodium. */
+    /** The system's library, which gets its updates; else that of Culver's package; else empty. */
     static final Optional<Sodium> INSTALLED =
-            find(List.of("libsodium.so.23", "libsodium.so.26", System.mapLibraryName("sodium")));
+            find(
+                    List.of(
+                            "libsodium.so.23",
+                            "libsodium.so.26",
+                            System.mapLibraryName("sodium"),
+                            System.getProperty("java.library.path") + "/libsodium.so"));
 
     /** {@code crypto_pwhash_ALG_ARGON2ID13} */
     private static final int ARGON2ID = 2;
