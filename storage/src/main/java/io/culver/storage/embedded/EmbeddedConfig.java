@@ -7,7 +7,7 @@ import java.nio.file.Path;
  * Directory and memory of an embedded store.
  *
  * @param directory created if it does not exist; used by one process at a time
- * @param blockCache memory for cached blocks, including the write buffers' share
+ * @param blockCache memory for cached blocks
  * @param writeBuffers memory for writes that are not in a table file yet
  * @param upgradesFormat whether a store of an earlier format gets the latest one
  */

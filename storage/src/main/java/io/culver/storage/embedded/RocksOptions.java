@@ -15,7 +15,6 @@ import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksObject;
-import org.rocksdb.WriteBufferManager;
 
 /**
  * RocksDB's options, with limits for memory, open files and logs. They hold native memory and must
@@ -70,7 +69,6 @@ final class RocksOptions implements AutoCloseable {
     RocksOptions(EmbeddedConfig config) {
         RocksDB.loadLibrary();
         cache = own(new LRUCache(config.blockCache().octets()));
-        var writeBuffers = own(new WriteBufferManager(config.writeBuffers().octets(), cache));
         options =
                 own(new DBOptions())
                         .setCreateIfMissing(true)
@@ -81,7 +79,8 @@ final class RocksOptions implements AutoCloseable {
                         .setMaxTotalWalSize(WAL_BYTES_MAX)
                         .setWalBytesPerSync(SYNC_STRIDE)
                         .setBytesPerSync(SYNC_STRIDE)
-                        .setWriteBufferManager(writeBuffers)
+                        // Not counted in the cache, which new mail would otherwise empty.
+                        .setDbWriteBufferSize(config.writeBuffers().octets())
                         .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                         .setMaxLogFileSize(LOG_FILE_BYTES_MAX)
                         .setKeepLogFileNum(LOG_FILES_MAX);
