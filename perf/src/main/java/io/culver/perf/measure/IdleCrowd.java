@@ -8,6 +8,8 @@ import io.culver.perf.server.MailServer;
 import io.culver.perf.server.Usage;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +37,7 @@ public final class IdleCrowd {
     /** Measures servers that are observed. Culver needs {@link IdleConnections#JAVA_OPTIONS}. */
     public void run(List<MailServer> servers, Report report)
             throws IOException, InterruptedException {
+        requireWatches(servers.size() * (FIRST + CONNECTIONS));
         try {
             List<Long> before = connect(servers, FIRST);
             List<Long> held = connect(servers, CONNECTIONS);
@@ -59,6 +62,16 @@ public final class IdleCrowd {
             }
         } finally {
             clients.forEach(ImapClient::close);
+        }
+    }
+
+    /** Without an instance of inotify, a connection of Dovecot polls and does not hibernate. */
+    private static void requireWatches(int count) throws IOException {
+        if (Long.parseLong(
+                        Files.readAllLines(Path.of("/proc/sys/fs/inotify/max_user_instances"))
+                                .getFirst())
+                < count) {
+            throw new IOException("first run: sysctl fs.inotify.max_user_instances=" + count);
         }
     }
 
