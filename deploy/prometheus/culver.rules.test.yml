@@ -178,6 +178,46 @@ tests:
             exp_annotations:
               summary: Events at a have waited for over an hour; they are lost after the retention
               runbook: docs/integrating/events.md#when-a-receiver-is-away
+  - name: a standby raises alarms once it falls behind, leaves something out, or differs
+    interval: 1m
+    input_series:
+      - {series: 'culver_site_lag_seconds{job="culver", instance="a"}', values: '2x20 700000x30'}
+      - {series: 'culver_site_accounts_left_out{job="culver", instance="a"}', values: '0x10 1x40'}
+      - {series: 'culver_site_differences_total{job="culver", instance="a"}', values: '0x20 1x30'}
+    alert_rule_test:
+      - {alertname: CulverStandbyBehind, eval_time: 19m, exp_alerts: []}
+      - alertname: CulverStandbyBehind
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: The standby is more than five minutes behind
+              runbook: docs/operating/standby.md#watch-it
+      - {alertname: CulverStandbyFarBehind, eval_time: 19m, exp_alerts: []}
+      - alertname: CulverStandbyFarBehind
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: culver}
+            exp_annotations:
+              summary: The standby is a week behind
+              runbook: docs/operating/standby.md#watch-it
+      - {alertname: CulverStandbyLeavesOut, eval_time: 19m, exp_alerts: []}
+      - alertname: CulverStandbyLeavesOut
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: The standby leaves out accounts or records
+              runbook: docs/operating/standby.md#watch-it
+      - {alertname: CulverSitesDiffered, eval_time: 19m, exp_alerts: []}
+      - alertname: CulverSitesDiffered
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: The standby has found a difference that was not listed
+              runbook: docs/operating/standby.md#watch-it
+
   - name: a missed backup raises one alarm for all nodes until the next backup, and none at all raises another
     interval: 4m
     input_series:

@@ -254,6 +254,35 @@ groups:
         annotations:
           summary: "Expired data is not deleted"
           runbook: docs/operating/repair.md#expired-data-stays
+      - alert: CulverStandbyBehind
+        expr: >-
+          max by (job) (culver_site_lag_seconds) > 300
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby is more than five minutes behind"
+          runbook: docs/operating/standby.md#watch-it
+      - alert: CulverStandbyFarBehind
+        expr: >-
+          max by (job) (culver_site_lag_seconds) > 7 * 86400
+        labels: {severity: critical}
+        annotations:
+          summary: "The standby is a week behind"
+          runbook: docs/operating/standby.md#watch-it
+      - alert: CulverStandbyLeavesOut
+        expr: >-
+          max by (job) (culver_site_accounts_left_out) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby leaves out accounts or records"
+          runbook: docs/operating/standby.md#watch-it
+      - alert: CulverSitesDiffered
+        expr: >-
+          sum by (job) (increase(culver_site_differences_total[1h])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "The standby has found a difference that was not listed"
+          runbook: docs/operating/standby.md#watch-it
       - alert: CulverBackupOld
         expr: >-
           time() - max by (job) (culver_last_backup_timestamp_seconds > 0) > 36 * 3600

@@ -18,6 +18,7 @@ components:
   # - ../../components/imports
   # - ../../components/ingress
   # - ../../components/rspamd
+  # - ../../components/site
 
 configMapGenerator:
   - name: culver

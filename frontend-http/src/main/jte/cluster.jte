@@ -1,10 +1,13 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.node.cluster.ClusterState
+@import io.culver.node.site.SiteStatus
 @import java.util.List
+@import java.util.Optional
 @param Visit v
 @param Words t
 @param ClusterState cluster
+@param Optional<SiteStatus> site
 @param boolean isWell
 
 @template.part.page(v, title = "cluster.title", lead = t.say("cluster.lead"), content = @`
@@ -57,6 +60,17 @@
             `)
         @endif
     </div>
+    @if(site.isPresent())
+        !{var standby = site.get();}
+        <div class="alert ${standby.isFollowed() ? "alert-success" : "alert-danger"}">
+            @if(standby.complete().isPresent())
+                ${t.say("cluster.standby", standby.standby().get(), standby.complete().get(), standby.lagSeconds().get())}
+            @else
+                ${t.say("cluster.standby-copying", standby.standby().get())}
+            @endif
+            @if(standby.leftOut() > 0)${t.say("cluster.standby-left-out", standby.leftOut())}@endif
+        </div>
+    @endif
     @if(cluster.tasks().isPresent())
         <p><a href="/tasks">${t.say("cluster.tasks", cluster.tasks().get().running(), cluster.tasks().get().waiting())}</a></p>
     @endif

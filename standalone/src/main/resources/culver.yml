@@ -447,6 +447,18 @@ culver:
     # port of a mailbox node can then read and delete all mail.
     insecure-plaintext: false
 
+  site:
+    # The port from which a standby fetches, with TLS of its own. If empty, there is none; 0 picks a free one.
+    port: ""
+    # The address to listen on. If empty, `culver.imap.address` is used.
+    address: ""
+    # How often a standby fetches. 0s stands for 1s on the embedded store, and for 5s on Cassandra.
+    pause: 0s
+    # How long a standby keeps expunged mail and deleted accounts, whatever the primary says.
+    history: 35d
+    # How fast each node of a standby copies accounts that it does not have yet.
+    mebibytes-per-second: 32
+
   administration:
     # The loopback port for commands such as `./culver account`. 0 picks a free port, whose number the commands
     # find in the data directory.

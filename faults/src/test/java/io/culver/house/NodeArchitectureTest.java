@@ -18,6 +18,7 @@ import io.culver.node.api.Call;
 import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Topic;
 import io.culver.node.backup.StoreStart;
+import io.culver.node.site.store.SiteStore;
 import org.junit.jupiter.api.Test;
 
 /** What the core of a mailbox node, its topics and the HTTP front end may know of each other. */
@@ -141,7 +142,7 @@ class NodeArchitectureTest {
 
     /**
      * All others use {@code AccountService.store}, which knows the forms of a name, or look up no
-     * name.
+     * name. Sites copy names as they are stored.
      */
     @Test
     void onlyTheServiceTakesAccountsFromTheStore() {
@@ -150,7 +151,11 @@ class NodeArchitectureTest {
                         .that()
                         .resideInAnyPackage("io.culver.mailbox..", "io.culver.node..")
                         .and()
-                        .doNotBelongToAnyOf(MailboxService.class, StoreCopy.class, StoreStart.class)
+                        .doNotBelongToAnyOf(
+                                MailboxService.class,
+                                StoreCopy.class,
+                                StoreStart.class,
+                                SiteStore.class)
                         .should()
                         .callMethod(Store.class, "accounts"));
     }

@@ -31,6 +31,11 @@ public enum Release {
                 .reduce(V0_1, (_, later) -> later);
     }
 
+    /** Higher for each later release, also for one that the reader does not know. */
+    public int number() {
+        return 1_000 * major + minor;
+    }
+
     public boolean isBefore(Release other) {
         return compareTo(other) < 0;
     }

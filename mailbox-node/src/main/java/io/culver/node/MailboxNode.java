@@ -35,12 +35,15 @@ import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.past.PastTopic;
 import io.culver.node.past.history.SupportConsent;
 import io.culver.node.sieve.SieveTopic;
+import io.culver.node.site.SiteTopic;
+import io.culver.node.site.store.SiteStore;
 import io.culver.node.spam.SpamTopic;
 import io.culver.node.task.TaskTopic;
 import io.culver.node.transfer.TransferTopic;
 import io.culver.node.upkeep.UpkeepTopic;
 import io.culver.node.walk.WalkTopic;
 import io.grpc.BindableService;
+import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,6 +72,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(ExpiryTopic.COMMANDS, it -> it.expiry),
                     topic(ListingTopic.COMMANDS, it -> it.listing),
                     topic(TransferTopic.COMMANDS, it -> it.transfers),
+                    topic(SiteTopic.COMMANDS, it -> it.sites),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
                     topic(
                             DomainTopic.COMMANDS,
@@ -119,21 +123,30 @@ public final class MailboxNode implements AutoCloseable {
     private final ExpiryTopic expiry;
     private final ListingTopic listing;
     private final TransferTopic transfers;
+    private final SiteTopic sites;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
     /**
-     * Creates the topics around a core, which is closed with the node. Its store has no buckets,
-     * and was not restored.
+     * Creates the topics around a core, which is closed with the node. Its store has no buckets, no
+     * other site, and was not restored.
      */
     public MailboxNode(MailboxService core, NodeSettings settings, Surroundings process) {
-        this(core, Optional.empty(), Optional.empty(), settings, process);
+        this(
+                core,
+                Optional.empty(),
+                Optional.empty(),
+                new SiteStore(
+                        core.mail().store(), core.config(), settings.site().history(), core.node()),
+                settings,
+                process);
     }
 
     private MailboxNode(
             MailboxService core,
             Optional<ObjectStorage> buckets,
             Optional<Renewals> renewals,
+            SiteStore site,
             NodeSettings settings,
             Surroundings process) {
         this.core = core;
@@ -166,6 +179,13 @@ public final class MailboxNode implements AutoCloseable {
                         settings.outside(),
                         settings.sieve(),
                         walks.accounts());
+        sites =
+                new SiteTopic(
+                        core,
+                        site,
+                        settings.site(),
+                        new SiteTopic.Neighbours(events, tasks, transfers, past));
+        dispatcher.checkBy(sites::check);
         TOPICS.forEach(it -> it.addTo(this));
     }
 
@@ -191,11 +211,17 @@ public final class MailboxNode implements AutoCloseable {
         }
         Optional<Renewals> renewals =
                 new StoreStart(store, node.threads().calls(), node.clock(), node.random()).run();
-        Store guarded = renewals.map(Renewals::guarded).orElse(store);
+        var site =
+                new SiteStore(
+                        renewals.map(Renewals::guarded).orElse(store),
+                        config,
+                        settings.site().history(),
+                        node);
+        Store guarded = site.guarded();
         Optional<ObjectStorage> buckets = ObjectsTopic.open(objects, guarded, node);
         var core = new MailboxService(config, guarded, buckets, search, identities, node);
         try {
-            return new MailboxNode(core, buckets, renewals, settings, process);
+            return new MailboxNode(core, buckets, renewals, site, settings, process);
         } catch (RuntimeException e) {
             core.close();
             throw e;
@@ -243,6 +269,10 @@ public final class MailboxNode implements AutoCloseable {
         return tasks;
     }
 
+    public SiteTopic sites() {
+        return sites;
+    }
+
     public EventTopic events() {
         return events;
     }
@@ -255,7 +285,7 @@ public final class MailboxNode implements AutoCloseable {
         all.add(core.serving(operations().forFrontEnds()));
         topics.forEach(topic ->
                 topic.nodeServices().forEach(it -> all.add(core.serving(it.bindService()))));
-        return all;
+        return all.stream().map(it -> ServerInterceptors.intercept(it, sites.roleCheck())).toList();
     }
 
     /** The gRPC services for callers that know the operator's token. */

@@ -5,6 +5,7 @@ import io.culver.node.account.PasswordRules;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.expiry.ExpiryPeriods;
 import io.culver.node.sieve.RelaySetting;
+import io.culver.node.site.link.SiteConfig;
 import io.culver.node.spam.SpamFilter;
 import io.culver.sieve.SieveLanguage;
 import java.util.List;
@@ -25,7 +26,8 @@ public record NodeSettings(
         ThrottleLimits throttle,
         PasswordRules passwordRules,
         SieveLanguage sieve,
-        RelaySetting relay) {
+        RelaySetting relay,
+        SiteConfig site) {
     /** Without expiry, a spam filter and a relay. */
     public static final NodeSettings STANDARD =
             new NodeSettings(
@@ -35,5 +37,6 @@ public record NodeSettings(
                     ThrottleLimits.STANDARD,
                     PasswordRules.STANDARD,
                     new SieveLanguage(),
-                    new RelaySetting(false));
+                    new RelaySetting(false),
+                    SiteConfig.NONE);
 }

@@ -209,26 +209,29 @@ public final class MailboxService implements AutoCloseable {
      */
     public void startSweeping() {
         if (config.sweptPerSecond() > 0) {
-            Store store = mail.store();
-            var removal =
-                    new AccountRemoval(
-                            store.retentions(),
-                            store.uidls(),
-                            store.expiries(),
-                            accounts.accounts().deletion(),
-                            owners,
-                            mail.indexCopies());
+
             var sweeps =
                     new SweepRounds(
                             accounts.store().directory(),
                             hooks::sweep,
-                            removal,
+                            removal(),
                             node.peers(),
                             node.clock(),
                             Duration.ofSeconds(1).dividedBy(config.sweptPerSecond()),
                             node.meters());
             node.rounds().start(sweeps.round());
         }
+    }
+
+    public AccountRemoval removal() {
+        Store store = mail.store();
+        return new AccountRemoval(
+                store.retentions(),
+                store.uidls(),
+                store.expiries(),
+                accounts.accounts().deletion(),
+                owners,
+                mail.indexCopies());
     }
 
     public MailboxServiceConfig config() {

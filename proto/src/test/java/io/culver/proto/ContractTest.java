@@ -23,6 +23,7 @@ import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RunJobRequest;
 import io.culver.proto.mailbox.v1.RunRequest;
 import io.culver.proto.mailbox.v1.SinceRequest;
+import io.culver.proto.mailbox.v1.SiteKey;
 import io.culver.proto.mailbox.v1.UidlsRequest;
 import io.culver.proto.model.v1.ModelProto;
 import io.culver.proto.search.v1.QueryRequest;
@@ -73,6 +74,7 @@ class ContractTest {
                     ListSessionsRequest.getDescriptor().getFile(),
                     KnownDialogueRules.getDescriptor().getFile(),
                     FollowRequest.getDescriptor().getFile(),
+                    SiteKey.getDescriptor().getFile(),
                     UidlsRequest.getDescriptor().getFile(),
                     HasRoomRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),

@@ -30,9 +30,10 @@ public class StoredBoundsTest {
             Pattern.compile("new (Table<>|SlicedTable<>|NameList)\\(");
 
     /** They get their sections from others. */
-    private static final Pattern GENERAL = Pattern.compile("Table|NameList|\\w*Registry\\w*");
+    private static final Pattern GENERAL =
+            Pattern.compile("Table|NameList|RecordCopy|\\w*Registry\\w*");
 
-    private static List<MatchResult> rows() {
+    static List<MatchResult> rows() {
         return ROW.matcher(read(Path.of("../docs/internals/bounds.md"))).results().toList();
     }
 

@@ -128,7 +128,18 @@ public final class AccountDeletion {
      * @param allowed returns the entry with the aliases that may be restored, or refuses
      */
     public void undelete(LoginName login, UnaryOperator<DirectoryEntry> allowed) {
-        DirectoryEntry entry = allowed.apply(lastDeleted(login).orElseThrow(AccountNames::unknown));
+        undelete(allowed.apply(lastDeleted(login).orElseThrow(AccountNames::unknown)));
+    }
+
+    /** The same for a record that the caller has found. */
+    public void undelete(Deletion deletion) {
+        if (!isRestorable(deletion)) {
+            throw AccountNames.unknown();
+        }
+        undelete(deletion.entry());
+    }
+
+    private void undelete(DirectoryEntry entry) {
         boolean isBack =
                 directory.add(entry)
                         || directory.add(entry.with(entry.login(), freeAliases(entry)))

@@ -96,4 +96,14 @@ public final class EquivalentNames implements AccountDirectory {
     public void forgetDeletion(AccountId account) {
         all.forgetDeletion(account);
     }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return all.findDeletion(account);
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        all.putDeletion(deletion);
+    }
 }

@@ -77,4 +77,14 @@ public record RecordingDirectory(AccountDirectory all, LoginsByAccountId names)
         }
         all.forgetDeletion(account);
     }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return all.findDeletion(account);
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        all.putDeletion(deletion);
+    }
 }

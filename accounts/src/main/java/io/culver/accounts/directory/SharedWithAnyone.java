@@ -1,12 +1,14 @@
 package io.culver.accounts.directory;
 
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 
 /**
  * Caches which accounts share mailboxes with everybody, as each LIST of each user needs these
@@ -73,5 +75,10 @@ public final class SharedWithAnyone implements SharingRecords {
                 cached.set(Cached.expired());
             }
         }
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+        stored.forEach(slice, visitor);
     }
 }

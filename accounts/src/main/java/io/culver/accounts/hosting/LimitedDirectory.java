@@ -199,4 +199,14 @@ final class LimitedDirectory implements AccountDirectory {
     public void forgetDeletion(AccountId account) {
         all.forgetDeletion(account);
     }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return all.findDeletion(account);
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        all.putDeletion(deletion);
+    }
 }

@@ -107,4 +107,9 @@ public interface AccountDirectory {
 
     /** Deletes the record of this account's deletion; succeeds if there is none. */
     void forgetDeletion(AccountId account);
+
+    Optional<Deletion> findDeletion(AccountId account);
+
+    /** Stores the record of an account that has no name here, in place of one with another time. */
+    void putDeletion(Deletion deletion);
 }

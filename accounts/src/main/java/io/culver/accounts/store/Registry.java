@@ -3,6 +3,7 @@ package io.culver.accounts.store;
 import io.culver.model.Octets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Small records that belong to no account, such as administrators, domains and tasks. Rows are
@@ -53,4 +54,7 @@ public interface Registry {
 
     /** Deletes a row that is still the same. Returns false if it is not. */
     boolean delete(Row expected);
+
+    /** Visits the rows of all sections in a slice. The store decides which slice has a row. */
+    void forEach(DirectorySlice slice, Consumer<Row> visitor);
 }

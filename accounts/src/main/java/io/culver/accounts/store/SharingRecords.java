@@ -6,7 +6,9 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * Which accounts have shared mailboxes with which users and groups, so that one read finds them.
@@ -84,4 +86,17 @@ public interface SharingRecords {
 
     /** Deletes all records of what the user was given. */
     void deleteAll(AccountId user);
+
+    /** The record of this user and account. */
+    default Optional<Owner> find(AccountId user, AccountId owner) {
+        return owners(List.of(user), Integer.MAX_VALUE).stream()
+                .filter(it -> it.account().equals(owner))
+                .findAny();
+    }
+
+    /**
+     * Visits user and account of each record in a slice. The store decides which slice has a
+     * record.
+     */
+    void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor);
 }

@@ -19,7 +19,8 @@ import java.io.UncheckedIOException;
         takesLong = true,
         text = {
             "Deletes an account. Nobody can log in to it any more.",
-            "Until the retention period is over, undelete restores it."
+            "Until the retention period is over, undelete restores it.",
+            "A standby keeps it for its history, also with --now, until 'site erase' is run there."
         })
 public record DeleteAccount(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
@@ -56,6 +57,7 @@ public record DeleteAccount(
             out.line("mail, passwords and login history of %s deleted for good", account);
             out.line("left for up to eight hours: names of mailboxes, flags, search index");
             out.line("left to you: backups, log files, and copies that were exported");
+            out.note("if you have a standby, also run 'culver site erase' there");
         } else {
             out.line("account %s deleted", account);
         }

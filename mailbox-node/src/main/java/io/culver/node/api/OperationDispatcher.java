@@ -17,6 +17,7 @@ public final class OperationDispatcher {
     private final AccountDirectory directory;
     private final Peers peers;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
+    private volatile Consumer<OperationType> siteCheck = _ -> {};
 
     public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
         this.accounts = accounts;
@@ -26,6 +27,11 @@ public final class OperationDispatcher {
 
     public <T extends Topic> void add(Commands<T> commands, T topic) {
         commands.types().forEach(it -> topics.put(it, topic));
+    }
+
+    /** Sets what refuses operations while the site is not the primary. */
+    public void checkBy(Consumer<OperationType> check) {
+        siteCheck = check;
     }
 
     public Optional<OperationType> named(String name) {
@@ -39,7 +45,7 @@ public final class OperationDispatcher {
 
     /** As {@link Operation#checkEarly}. */
     public <T extends Topic> void checkEarly(Operation<T, ?> operation, Caller caller) {
-        requireUpgraded(operation);
+        requireRunnable(operation);
         operation.checkEarly(call(topicOf(operation), caller));
     }
 
@@ -51,12 +57,13 @@ public final class OperationDispatcher {
     /** Runs an operation. The histories of the accounts that it changes show the caller. */
     public <T extends Topic, R extends Record> R run(
             Operation<T, R> operation, Caller caller, Continuation task, Consumer<R> progress) {
-        requireUpgraded(operation);
+        requireRunnable(operation);
         var call = new Call<>(topicOf(operation), caller, task, accounts, directory);
         return call.onBehalf(() -> operation.run(call, progress));
     }
 
-    private void requireUpgraded(Operation<?, ?> operation) {
+    private void requireRunnable(Operation<?, ?> operation) {
+        siteCheck.accept(OperationType.of(operation));
         peers.require(operation.needs(), "'" + OperationType.of(operation).name() + "'");
     }
 

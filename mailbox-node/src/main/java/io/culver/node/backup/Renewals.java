@@ -90,7 +90,7 @@ public final class Renewals {
     }
 
     /** With a retention that never ends: the service that gets the account decides about that. */
-    static AccountOwners owners(
+    public static AccountOwners owners(
             Store store, Executor threads, Clock clock, RandomGenerator random) {
         var environment =
                 new OwnerEnvironment(

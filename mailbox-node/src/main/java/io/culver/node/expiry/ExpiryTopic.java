@@ -22,7 +22,7 @@ public record ExpiryTopic(MailExpiry expiry) implements Topic {
                         node.clock(),
                         node.random(),
                         node.meters());
-        core.hooks().onSweep(account -> expiry.expireIfDue(account) > 0);
+        core.hooks().onSweep(account -> !core.copy().isHeld() && expiry.expireIfDue(account) > 0);
         return new ExpiryTopic(expiry);
     }
 }

@@ -94,7 +94,8 @@ public final class TestNode implements AutoCloseable {
                         limits,
                         usual.passwordRules(),
                         usual.sieve(),
-                        usual.relay());
+                        usual.relay(),
+                        usual.site());
         node =
                 new MailboxNode(
                         mailbox,

@@ -75,7 +75,8 @@ final class ChangeCodec {
                     entry.getLifeBegunBuilder()
                             .setLife(LifeCodec.encode(it.life()))
                             .setNextMailboxId(it.nextMailbox().value())
-                            .setRenewed(encode(it.renewed()));
+                            .setRenewed(encode(it.renewed()))
+                            .setSkippedUids(it.skippedUids());
             case Change.QuotaChanged it ->
                     entry.getQuotaChangedBuilder().addAllSettings(QuotaCodec.encode(it.settings()));
             case Change.MetadataChanged it -> entry.setMetadataChanged(encode(it));
@@ -212,7 +213,8 @@ final class ChangeCodec {
         return new Change.LifeBegun(
                 LifeCodec.decode(message.getLife()),
                 NumberCodec.mailboxId(message.getNextMailboxId()),
-                decode(message.getRenewed()));
+                decode(message.getRenewed()),
+                message.getSkippedUids());
     }
 
     private static Change decode(EntryProto.MetadataChanged message) {

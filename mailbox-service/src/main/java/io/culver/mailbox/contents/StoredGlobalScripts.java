@@ -32,7 +32,7 @@ public final class StoredGlobalScripts {
     static final Duration KEPT = Duration.ofSeconds(5);
 
     private static final Logger log = LoggerFactory.getLogger(StoredGlobalScripts.class);
-    private static final AccountId ROW = SharingRecords.derived("sieve", "global");
+    public static final AccountId ROW = SharingRecords.derived("sieve", "global");
     private static final String SEPARATOR = "\0";
 
     /** Attempts at a change while other commands change the scripts, too. */

@@ -147,8 +147,13 @@ public sealed interface Change {
         }
     }
 
-    /** The first entry of a later life. {@link NewLife} decides its numbers. */
-    record LifeBegun(Life life, MailboxId nextMailbox, UidValidityRenewed renewed)
+    /**
+     * The first entry of a later life. {@link NewLife} decides its numbers.
+     *
+     * @param skippedUids in each mailbox. If there are any, all mailboxes and messages get this
+     *     entry's mod-sequence, as programs may know later ones
+     */
+    record LifeBegun(Life life, MailboxId nextMailbox, UidValidityRenewed renewed, long skippedUids)
             implements Change {}
 
     /** Replaces all quota settings of the account. */

@@ -52,7 +52,10 @@ final class ChangeApplier {
                     state.with(state.counters().after(it.first(), it.count()));
             case Change.UidValidityRenewed it -> renew(state, it, seq);
             case Change.LifeBegun it ->
-                    renew(state.with(state.counters().after(it)), it.renewed(), seq);
+                    skip(
+                            renew(state.with(state.counters().after(it)), it.renewed(), seq),
+                            it.skippedUids(),
+                            seq);
             case Change.QuotaChanged it -> state.with(it.settings());
             case Change.MetadataChanged it -> annotate(state, it, seq);
             case Change.AclChanged it ->
@@ -71,6 +74,16 @@ final class ChangeApplier {
                             .map(MailboxState::acl)
                             .orElse(AccessControlList.NONE);
             state = state.with(MailboxState.begin(it, seq, acl)).with(state.counters().after(it));
+        }
+        return state;
+    }
+
+    private static AccountState skip(AccountState before, long uids, ModSeq seq) {
+        AccountState state = before;
+        if (uids > 0) {
+            for (MailboxState it : before.mailboxes()) {
+                state = state.with(it.skip(uids, seq));
+            }
         }
         return state;
     }

@@ -263,6 +263,10 @@ public record MailboxState(
         return with(uidNext, seq, all, messages.with(uids, change, seq));
     }
 
+    MailboxState skip(long uids, ModSeq seq) {
+        return with(uidNext.plus(uids), seq, keywords, messages.restamped(seq));
+    }
+
     MailboxState expunge(UidSet uids, ModSeq seq) {
         return with(uidNext, seq, keywords, messages.without(uids, seq));
     }

@@ -204,6 +204,15 @@ public final class Messages {
         return new Messages(List.copyOf(changed));
     }
 
+    /** As if all flags had changed, and all absent UIDs were expunged. */
+    Messages restamped(ModSeq seq) {
+        var nothing = new FlagChange.Add(Flags.NONE);
+        return of(
+                segments.stream()
+                        .map(it -> it.with(it.allRows(), nothing, seq).without(new BitSet(), seq))
+                        .toList());
+    }
+
     Messages without(UidSet uids, ModSeq seq) {
         List<Segment> rest = new ArrayList<>(segments);
         for (SelectedRows it : select(uids)) {

@@ -57,7 +57,50 @@ public final class NewLife {
                 life,
                 new MailboxId(next.number(own.nextMailbox(), given.nextMailbox())),
                 new Change.UidValidityRenewed(
-                        next.uidValidity(own.lastUidValidity(), given.lastUidValidity()), renewed));
+                        next.uidValidity(own.lastUidValidity(), given.lastUidValidity()), renewed),
+                0);
+    }
+
+    /**
+     * The first change after a forced promotion. It keeps UIDVALIDITY if all mailboxes have room to
+     * skip UIDs.
+     *
+     * @param mayLackALife whether the other site may have begun a life that this one does not know.
+     *     That one has skipped less than all numbers of the clock
+     */
+    public static Change.LifeBegun afterPromotion(
+            AccountState state, boolean renews, boolean mayLackALife, Instant now) {
+        long uids = skippedUids(state);
+        boolean keeps =
+                !renews
+                        && !mayLackALife
+                        && state.mailboxes().stream()
+                                .allMatch(it ->
+                                        it.uidNext().value() + uids + LifeLimits.UIDS
+                                                <= Integer.MAX_VALUE);
+        long beyond =
+                mayLackALife
+                        ? Math.max(0, Duration.between(LifeLimits.EPOCH, now).toMillis())
+                                        * LifeLimits.NUMBERS_PER_MILLISECOND
+                                + 2 * LifeLimits.NUMBERS
+                        : 0;
+        AccountState.Counters own = state.counters();
+        var given =
+                new AccountState.Counters(
+                        new ModSeq(own.seq().value() + beyond),
+                        own.nextMailbox() + beyond,
+                        own.nextEmail() + beyond,
+                        Math.max(own.lastUidValidity(), now.getEpochSecond())
+                                + (mayLackALife ? 3 : 1) * LifeLimits.UID_VALIDITIES,
+                        own.lives());
+        Change.LifeBegun life = of(state, given, !keeps, now);
+        return new Change.LifeBegun(
+                life.life(), life.nextMailbox(), life.renewed(), keeps ? uids : 0);
+    }
+
+    /** One lost command can have moved all messages. */
+    public static long skippedUids(AccountState state) {
+        return LifeLimits.UIDS + state.messageCount();
     }
 
     /** Numbers above the clock's, as another server may have given them, advance as fast. */

@@ -44,7 +44,7 @@ public final class ChunkFormat {
     }
 
     /** The same without compression. */
-    static Octets encodePlain(BlobId blob, int chunk, byte[] plain, int length) {
+    public static Octets encodePlain(BlobId blob, int chunk, byte[] plain, int length) {
         byte[] stored = new byte[HEADER + length];
         System.arraycopy(plain, 0, stored, HEADER, length);
         return seal(blob, chunk, PLAIN, stored);

@@ -16,6 +16,11 @@ public final class LifeLimits {
     /** By how much a new UIDVALIDITY exceeds the time: each new mailbox takes one value. */
     public static final long UID_VALIDITIES = 100_000;
 
+    /**
+     * UIDs that a forced promotion skips at least. They stay below 2^31, where some programs fail.
+     */
+    public static final long UIDS = 1_000_000;
+
     /** Beyond this many lives, a resync only renews UIDVALIDITY. Each takes 40 octets of a root. */
     public static final int LIVES = 100;
 

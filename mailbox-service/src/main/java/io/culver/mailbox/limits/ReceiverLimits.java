@@ -36,5 +36,8 @@ public final class ReceiverLimits {
     /** How long a node that stops waits until its positions are stored. */
     public static final Duration CLOSING_TIME = Duration.ofSeconds(5);
 
+    /** Slices of positions that one listing reads at the same time. */
+    public static final int SLICES_AT_ONCE = 16;
+
     private ReceiverLimits() {}
 }

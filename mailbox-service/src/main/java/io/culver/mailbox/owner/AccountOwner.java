@@ -210,6 +210,11 @@ public final class AccountOwner {
         return new AccountChanges(account, environment, damaged, timeline, heads, recent);
     }
 
+    /** Appends the entries of another site. */
+    public LogFollower follower() {
+        return new LogFollower(account, environment, damaged, timeline, checkpointer);
+    }
+
     /** The account as it was at this time. Fails as {@link #replay}. */
     public AccountState at(Instant time) {
         return replay(Optional.of(time), (_, _, entry) -> !entry.time().isAfter(time));

@@ -227,6 +227,16 @@ public final class AccountOwners implements AutoCloseable {
         }
     }
 
+    /** Reads a log for another site, whatever its status is. */
+    public ShippedLog shipped(AccountId account) {
+        return new ShippedLog(account, environment);
+    }
+
+    /** Drops all accounts from memory, as their logs may be replaced. */
+    public void evictAll() {
+        owners.all().forEach(it -> owners.remove(it.account()));
+    }
+
     /** Replaces the state of an account as a whole. */
     public WholeState wholeState(AccountId account) {
         return new WholeState(account, environment, () -> owners.remove(account));

@@ -49,9 +49,7 @@ final class AccountRequests {
                         hasNoEmailIds,
                         knownLives,
                         environment.clock());
-        queue =
-                new CommitQueue(
-                        environment.executor(), group -> groups.commit(withEmailIds(group)));
+        queue = new CommitQueue(environment.executor(), this::withEmailIds, groups::commit);
     }
 
     Answer execute(Attempt attempt, Actor actor, Request request) {

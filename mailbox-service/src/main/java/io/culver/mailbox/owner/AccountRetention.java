@@ -28,9 +28,10 @@ public final class AccountRetention {
         this.owner = owner;
     }
 
-    /** How far back the past of an account is kept. */
+    /** How far back the past of an account is kept at least. A standby keeps more. */
     public Duration period(AccountId account) {
-        return environment.retention(account).period();
+        return Retention.of(environment.retentions().find(account), environment.standardRetention())
+                .period();
     }
 
     /**

@@ -29,7 +29,7 @@ public final class CallOrigin {
         }
     }
 
-    static Origin current() {
+    public static Origin current() {
         return KEY.get();
     }
 }

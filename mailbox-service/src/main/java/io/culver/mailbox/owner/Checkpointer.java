@@ -45,6 +45,10 @@ final class Checkpointer {
         installer.loadedFrom(checkpoint);
     }
 
+    InstalledCheckpoint installedAt(Head head) {
+        return installer.installedAt(head);
+    }
+
     boolean isDue(LoadedAccount now) {
         return schedule.isDue(now);
     }

@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The requests that wait to be committed, in order. While there are any, one task takes them in
@@ -34,6 +35,7 @@ import java.util.function.Function;
  */
 final class CommitQueue {
     private final Executor executor;
+    private final UnaryOperator<List<PendingRequest>> complete;
     private final Function<List<PendingRequest>, List<PendingRequest>> commit;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition idle = lock.newCondition();
@@ -44,10 +46,15 @@ final class CommitQueue {
     /**
      * Creates an empty queue.
      *
+     * @param complete returns a group with the requests that are to go with it
      * @param commit answers the requests of a group, and returns those that did not fit
      */
-    CommitQueue(Executor executor, Function<List<PendingRequest>, List<PendingRequest>> commit) {
+    CommitQueue(
+            Executor executor,
+            UnaryOperator<List<PendingRequest>> complete,
+            Function<List<PendingRequest>, List<PendingRequest>> commit) {
         this.executor = executor;
+        this.complete = complete;
         this.commit = commit;
     }
 
@@ -146,6 +153,7 @@ final class CommitQueue {
         List<PendingRequest> group = next();
         List<PendingRequest> rest = List.of();
         try {
+            group = complete.apply(group);
             rest = commit.apply(group);
         } finally {
             putBack(rest);

@@ -91,7 +91,8 @@ final class EmailIds {
 
     /** Keeps the rest of the present block if the new one follows it: the caller uses that up. */
     private void takeBlock(int least) {
-        Optional<PendingRequest> asked = reserved.filter(it -> !isOld(it.since()));
+        Optional<PendingRequest> asked =
+                reserved.filter(it -> !isOld(it.since()) && !it.hasFailed());
         reserved = Optional.empty();
         Instant begin = asked.map(PendingRequest::since).orElseGet(clock::instant);
         Answer answer = asked.isPresent() ? asked.get().await() : commit.apply(reservation(least));

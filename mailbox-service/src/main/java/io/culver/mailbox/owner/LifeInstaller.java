@@ -39,6 +39,11 @@ record LifeInstaller(
         AccountState next = state.apply(entry, change.life().first());
         Octets stored =
                 EntryCodec.encode(new EntryCodec.Linked(entry, head.predecessor(account), 0));
+        return install(next, stored);
+    }
+
+    /** The same for an entry that exists, with the state after it. */
+    boolean install(AccountState next, Octets stored) {
         var commit = new Commit(new CommitId(environment.newId()), List.of(stored));
 
         var objects = new ObjectWriter(account, environment);

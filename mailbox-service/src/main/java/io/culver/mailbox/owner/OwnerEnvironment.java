@@ -125,6 +125,24 @@ public record OwnerEnvironment(
                 receiver);
     }
 
+    OwnerEnvironment with(SnapshotStore other) {
+        return new OwnerEnvironment(
+                log,
+                other,
+                retentions,
+                contents,
+                clock,
+                random,
+                pause,
+                executor,
+                metrics,
+                standardRetention,
+                bounds,
+                standardQuotas,
+                largest,
+                receiver);
+    }
+
     QuotaLimits standardQuota(AccountId account) {
         return standardQuotas.apply(account);
     }
@@ -135,7 +153,7 @@ public record OwnerEnvironment(
 
     /** How long the past of an account is kept. One read of the store. */
     Retention retention(AccountId account) {
-        return Retention.of(retentions.find(account), standardRetention);
+        return Retention.of(retentions.inForce(account), standardRetention);
     }
 
     /**

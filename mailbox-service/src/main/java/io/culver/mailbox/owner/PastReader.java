@@ -49,7 +49,7 @@ final class PastReader {
     }
 
     /** A single entry. Absent if it is not retained. */
-    private Optional<Octets> entry(ModSeq seq) {
+    Optional<Octets> entry(ModSeq seq) {
         if (!seq.isAfter(head.floor())) {
             return archived(seq);
         }
@@ -66,14 +66,14 @@ final class PastReader {
                 .map(it -> entries(it).get((int) (trimmed.value() - it.first().value())));
     }
 
-    private InstalledCheckpoint installed() {
+    InstalledCheckpoint installed() {
         return head.checkpoint()
                 .map(checkpoints::readInstalled)
                 .orElse(InstalledCheckpoint.NOTHING);
     }
 
     /** The entries of an archive, oldest first. */
-    private List<Octets> entries(RetainedPast.Archive archive) {
+    List<Octets> entries(RetainedPast.Archive archive) {
         List<Octets> entries =
                 ArchiveCodec.decode(
                         environment.snapshots().get(account, archive.id()), archive.id());

@@ -82,6 +82,18 @@ final class PendingRequest {
         });
     }
 
+    /** Whether it has ended with a failure. */
+    boolean hasFailed() {
+        try {
+            if (hasEnded()) {
+                var _ = outcome.get().get();
+            }
+            return false;
+        } catch (MailException _) {
+            return true;
+        }
+    }
+
     boolean hasEnded() {
         return ended.getCount() == 0;
     }

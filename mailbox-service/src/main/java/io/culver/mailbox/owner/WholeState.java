@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -167,23 +168,33 @@ public final class WholeState {
             Head head,
             Optional<AccountState.Counters> given,
             Consumer<AccountState> beforeRenewal) {
+        // Until it is opened, an account has the UIDs of the server that it follows.
+        return beginLife(
+                head,
+                state ->
+                        NewLife.of(
+                                state,
+                                given.orElse(state.counters()),
+                                !FollowingMark.follows(state.annotations()),
+                                environment.clock().instant()),
+                beforeRenewal);
+    }
+
+    /** The same with the numbers that the caller decides. */
+    public Optional<AccountState> beginLife(
+            Head head,
+            Function<AccountState, Change.LifeBegun> numbers,
+            Consumer<AccountState> beforeRenewal) {
         if (head.isFrozen()) {
             head.requireOpen();
         }
         try {
             CheckpointReader.Read read = checkpoint(head);
             AccountState state = read(head, read).state();
-            // Until it is opened, an account has the UIDs of the server that it follows.
-            boolean renews = !FollowingMark.follows(state.annotations());
-            if (renews) {
+            Change.LifeBegun change = numbers.apply(state);
+            if (change.life().renews()) {
                 beforeRenewal.accept(state);
             }
-            Change.LifeBegun change =
-                    NewLife.of(
-                            state,
-                            given.orElse(state.counters()),
-                            renews,
-                            environment.clock().instant());
             boolean hasBegun =
                     new LifeInstaller(account, environment, head, read.stored())
                             .install(state, change);

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,8 @@ public final class StoreCopy {
 
     /** Null before the first read. */
     private volatile @Nullable Known known;
+
+    private volatile BooleanSupplier isStandby = () -> false;
 
     public StoreCopy(Registry registry, Clock clock) {
         this.registry = registry;
@@ -84,6 +87,16 @@ public final class StoreCopy {
         return last.since();
     }
 
+    /** Lets the store count as a copy while its site is not the primary. */
+    public void holdWhile(BooleanSupplier condition) {
+        isStandby = condition;
+    }
+
+    /** Whether another site has the original. */
+    public boolean isHeld() {
+        return isStandby.getAsBoolean();
+    }
+
     /** Returns once the store is known to be the original. Ends early if the pause throws. */
     public void awaitOriginal(Consumer<Duration> pause) {
         while (mayBeCopy()) {
@@ -93,7 +106,7 @@ public final class StoreCopy {
 
     private boolean mayBeCopy() {
         try {
-            return since().isPresent();
+            return isHeld() || since().isPresent();
         } catch (MailException _) {
             return true;
         }

@@ -132,6 +132,7 @@ public final class Senders {
             copy.awaitOriginal(pause::forAbout);
             for (var next = waiting.take(); next.isPresent(); next = waiting.take()) {
                 waiting.release(next.get(), serve(next.get(), sender, pause));
+                copy.awaitOriginal(pause::forAbout);
             }
         } catch (CancellationException _) {
             waiting.close(); // the positions show the node's successor where to resume

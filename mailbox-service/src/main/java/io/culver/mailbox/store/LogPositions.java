@@ -1,12 +1,16 @@
 package io.culver.mailbox.store;
 
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /**
  * The positions of receivers in the logs of accounts. An account has a row only while its log may
@@ -21,6 +25,8 @@ public interface LogPositions {
      */
     record Receiver(int number, int sliceCount) {
         public static final Receiver SPAM_FILTER = new Receiver(1, DirectorySlice.COUNT);
+
+        public static final Receiver STANDBY = new Receiver(3, DirectorySlice.COUNT);
 
         public List<DirectorySlice> slices() {
             return DirectorySlice.ALL.subList(0, sliceCount);
@@ -58,4 +64,32 @@ public interface LogPositions {
 
     /** The rows that receivers share. */
     SharedPositionRows shared();
+
+    /** Up to {@code limit} accounts with a row in these slices. */
+    default List<AccountId> list(Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        return receiver.slices().stream()
+                .filter(slices)
+                .gather(
+                        Gatherers.mapConcurrent(
+                                ReceiverLimits.SLICES_AT_ONCE,
+                                slice -> {
+                                    List<AccountId> found = new ArrayList<>();
+                                    forEach(receiver, slice, found::add);
+                                    return found;
+                                }))
+                .flatMap(List::stream)
+                .limit(limit)
+                .toList();
+    }
+
+    /** Whether {@link #markAsSite} was called. */
+    default boolean isSite() {
+        return false;
+    }
+
+    /**
+     * Makes version 0.3 refuse the store for good, as it would write no position for a standby, and
+     * serve as one.
+     */
+    default void markAsSite() {}
 }

@@ -15,4 +15,9 @@ public interface RetentionSettings {
     void put(AccountId account, RetentionSetting setting);
 
     void delete(AccountId account);
+
+    /** The setting by which the past is kept. At a standby, it is longer than the stored one. */
+    default Optional<RetentionSetting> inForce(AccountId account) {
+        return find(account);
+    }
 }

@@ -52,7 +52,7 @@ public final class AccountRemoval {
      *
      * @param pause called between steps; may end the removal by throwing
      */
-    void remove(Deletion deletion, Runnable pause) {
+    public void remove(Deletion deletion, Runnable pause) {
         AccountId account = deletion.entry().account();
         copies.drop(account, Optional.empty());
         if (copies.find(account).version().isEmpty()) {

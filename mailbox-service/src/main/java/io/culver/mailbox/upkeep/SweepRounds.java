@@ -7,6 +7,7 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.peer.SweepShare;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
@@ -234,7 +235,8 @@ public final class SweepRounds {
     private void removeIfDue(Deletion deletion, Pause pause) {
         try {
             if (removals.isDue(deletion)) {
-                removals.remove(deletion, () -> pause.forAbout(interval));
+                StandbyWork.REMOVING.run(
+                        () -> removals.remove(deletion, () -> pause.forAbout(interval)));
             }
         } catch (CancellationException end) {
             throw end;

@@ -1,17 +1,26 @@
 package io.culver.mailbox.owner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.store.AppendOutcome;
+import io.culver.mailbox.store.Commit;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.memory.ForwardingLog;
+import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Lives;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.testkit.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The more messages arrive, the more email ids are reserved at once. */
 class EmailIdsTest {
@@ -96,5 +105,30 @@ class EmailIdsTest {
         var first = new EmailId(next);
         next += count;
         return new Answer.Reserved(new ModSeq(reservations.size()), first, count);
+    }
+
+    @Test
+    @Timeout(20)
+    void reservesAgainAfterAnErrorHasEndedTheCommitOfAReservation() {
+        var fails = new AtomicBoolean();
+        var rig =
+                new OwnerRig(1)
+                        .withLog(log ->
+                                new ForwardingLog(log) {
+                                    @Override
+                                    public AppendOutcome append(
+                                            AccountId account, Head expected, Commit commit) {
+                                        if (fails.getAndSet(false)) {
+                                            throw new StackOverflowError();
+                                        }
+                                        return super.append(account, expected, commit);
+                                    }
+                                });
+        AccountOwner owner = rig.owner();
+        var _ = owner.newEmailIds(BLOCK);
+        fails.set(true);
+        assertThrows(MailException.class, () -> rig.create(owner, "a"));
+
+        assertEquals(new EmailId(1 + BLOCK), owner.newEmailIds(1));
     }
 }

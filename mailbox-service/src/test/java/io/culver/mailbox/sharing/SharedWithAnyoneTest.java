@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.accounts.directory.SharedWithAnyone;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.accounts.store.SharingRecords.Owner;
 import io.culver.accounts.store.memory.MemoryAccountStore;
@@ -14,6 +15,7 @@ import io.culver.testkit.ManualClock;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Test;
 
 /** What users find of accounts that share mailboxes with everybody, and what that costs. */
@@ -54,6 +56,11 @@ class SharedWithAnyoneTest {
         @Override
         public void delete(AccountId user, AccountId owner) {
             memory.sharing().delete(user, owner);
+        }
+
+        @Override
+        public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+            throw new UnsupportedOperationException();
         }
 
         @Override

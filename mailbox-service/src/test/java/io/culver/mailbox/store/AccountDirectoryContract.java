@@ -371,6 +371,24 @@ public abstract class AccountDirectoryContract {
         deletions.forEach(it -> assertEquals(1, visits(it)));
     }
 
+    @Test
+    void recordsADeletionWhoseNameIsTaken() {
+        DirectoryEntry holder = newEntry();
+        assertTrue(directory().add(holder));
+        var first = new Deletion(newEntry().with(holder.login(), Set.of(newLogin())), TIME);
+        for (Deletion it :
+                List.of(
+                        first,
+                        new Deletion(
+                                first.entry().with(holder.login(), Set.of()),
+                                TIME.plusMillis(1)))) {
+            directory().putDeletion(it);
+            assertEquals(Optional.of(it), directory().findDeletion(it.entry().account()));
+        }
+        assertHas(holder);
+        assertEquals(Optional.empty(), directory().findDeletion(holder.account()));
+    }
+
     private int visits(Deletion deletion) {
         var visits = new AtomicInteger();
         directory().forEachDeletion(it -> visits.addAndGet(it.equals(deletion) ? 1 : 0));

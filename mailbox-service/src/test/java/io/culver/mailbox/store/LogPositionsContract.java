@@ -137,4 +137,15 @@ public abstract class LogPositionsContract {
 
         all.forEach(it -> assertEquals(1, Collections.frequency(listed, it)));
     }
+
+    @Test
+    void listsSeveralSlicesAtOnce() {
+        Receiver standby = Receiver.STANDBY;
+        assertTrue(positions().swap(standby, account, Optional.empty(), row(1)));
+        assertEquals(List.of(account), positions().list(standby, _ -> true, 10));
+        assertEquals(
+                List.of(),
+                positions().list(standby, it -> !it.equals(standby.sliceOf(account)), 10));
+        assertEquals(List.of(), positions().list(standby, _ -> true, 0));
+    }
 }

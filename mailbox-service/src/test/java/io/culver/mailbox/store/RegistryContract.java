@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link Registry}. */
@@ -45,6 +48,16 @@ public abstract class RegistryContract {
         assertTrue(registry().delete(largest));
         assertEquals(Optional.empty(), registry().find(section, "a"));
         assertThrows(IllegalArgumentException.class, () -> row("a", Registry.VALUE_OCTETS + 1));
+    }
+
+    @Test
+    void hasEachRowInOneSlice() {
+        List<Registry.Row> all =
+                IntStream.range(100, 400).mapToObj(it -> row("ä " + it, 1)).toList();
+        all.forEach(it -> assertTrue(registry().add(it)));
+        List<Registry.Row> visited = new ArrayList<>();
+        DirectorySlice.ALL.forEach(it -> registry().forEach(it, visited::add));
+        assertEquals(all, visited.stream().filter(it -> it.section().equals(section)).toList());
     }
 
     private Registry.Row row(String name, int octets) {

@@ -2,11 +2,15 @@ package io.culver.mailbox.store;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.accounts.store.SharingRecords.Owner;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -92,5 +96,16 @@ public abstract class SharingRecordsContract {
         records().deleteAll(user);
         records().deleteAll(user);
         assertEquals(List.of(), records().owners(List.of(user), MANY));
+    }
+
+    @Test
+    void findsOneRecordAndHasItInOneSlice() {
+        records().put(user, first);
+        assertEquals(Optional.of(first), records().find(user, first.account()));
+        assertEquals(Optional.empty(), records().find(user, second.account()));
+        List<List<AccountId>> visited = new ArrayList<>();
+        DirectorySlice.ALL.forEach(
+                it -> records().forEach(it, (one, owner) -> visited.add(List.of(one, owner))));
+        assertEquals(1, Collections.frequency(visited, List.of(user, first.account())));
     }
 }

@@ -227,14 +227,29 @@ class EmbeddedDurabilityTest {
     }
 
     @Test
+    void keepsTheMarksOfASiteAndOfABucketApart() throws IOException {
+        try (Store store = open()) {
+            assertFalse(store.positions().isSite());
+            store.positions().markAsSite();
+            assertFalse(store.parcels().needsBucket().isSet());
+            store.parcels().needsBucket().set(true);
+        }
+        try (Store store = open()) {
+            assertTrue(store.positions().isSite() && store.parcels().needsBucket().isSet());
+            store.parcels().needsBucket().set(false);
+        }
+        assertEquals("culver-store 7\n", Files.readString(directory.resolve("FORMAT")));
+    }
+
+    @Test
     void refusesANewerFormat() throws IOException {
         open().close();
-        Files.writeString(directory.resolve("FORMAT"), "culver-store 6\n");
+        Files.writeString(directory.resolve("FORMAT"), "culver-store 10\n");
         var refusal = assertThrows(UnusableStoreException.class, this::open);
         assertEquals(
                 "data directory "
                         + directory
-                        + " was written by a newer Culver (format 6, this one reads 5): run that"
+                        + " was written by a newer Culver (format 10, this one reads 9): run that"
                         + " version; if there was none, "
                         + directory.resolve("FORMAT")
                         + " is damaged",

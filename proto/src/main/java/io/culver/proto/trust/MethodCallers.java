@@ -58,7 +58,9 @@ public final class MethodCallers {
             culver.mailbox.v1.GroupAdministration   | | AddToGroup RemoveFromGroup ListGroups
             culver.mailbox.v1.GroupAdministration   | | ListGroup
             culver.mailbox.v1.AccountMoves          | | ReadAccount WriteAccount HoldAccount
-            culver.mailbox.v1.AccountMoves          | | ReleaseAccount CheckAccount
+            culver.mailbox.v1.AccountMoves          | | ReleaseAccount CheckAccount ReadPast ListPast
+            culver.mailbox.v1.Sites | | Steer ListChanges Confirm FetchAccount FetchSnapshot
+            culver.mailbox.v1.Sites | | FetchContents FetchRow ListKeys Compare MarkRescued
             culver.mailbox.v1.Following             | | Follow OpenAccount
             culver.mailbox.v1.SessionAdministration | | ListSessions EndSessions
             culver.mailbox.v1.LoginAdministration   | | AddAppPassword ListAppPasswords

@@ -5,6 +5,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.node.transfer.ExportMail;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.transfer.grpc.PastMail;
 import io.culver.transfer.mail.MailExport;
 import io.culver.transfer.mailfile.ExportFormat;
 import io.culver.transfer.mailfile.MailSink;
@@ -52,6 +53,14 @@ public final class ExportCommand implements Callable<Integer> {
     private ExportFormat format = ExportFormat.MAILDIR;
 
     @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "The account as it was at this time, also if it is deleted by now. "
+                            + TimeArguments.HELP)
+    private @Nullable String at;
+
+    @Option(
             names = Background.OPTION,
             description = Background.HELP + " 'task download' then writes its file.")
     private boolean isBackground;
@@ -66,6 +75,9 @@ public final class ExportCommand implements Callable<Integer> {
         if ((folder == null) != isBackground) {
             throw new ParameterException(spec.commandLine(), "Give either DIR, or --background");
         }
+        if (at != null && isBackground) {
+            throw new ParameterException(spec.commandLine(), "--at needs DIR");
+        }
         if (folder == null) {
             return Background.start(
                     new ExportMail(new LoginName(account), mailbox(), Optional.of(format)), spec);
@@ -73,7 +85,7 @@ public final class ExportCommand implements Callable<Integer> {
         MailExport export;
         try (AdministrationClient client = service.connect();
                 MailSink sink = format.sink(folder)) {
-            export = write(client, client.findAccount(new LoginName(account)), sink);
+            export = write(client, sink);
         }
         // Only now is everything on the disk.
         PrintWriter out = spec.commandLine().getOut();
@@ -85,7 +97,11 @@ public final class ExportCommand implements Callable<Integer> {
         return export.failed() == 0 ? 0 : CommandLine.ExitCode.SOFTWARE;
     }
 
-    private MailExport write(AdministrationClient client, AccountId id, MailSink sink) {
+    private MailExport write(AdministrationClient client, MailSink sink) {
+        var login = new LoginName(account);
+        Optional<PastMail> past =
+                TimeArguments.parse(at).map(it -> new PastMail(client, login, it));
+        AccountId id = past.map(PastMail::account).orElseGet(() -> client.findAccount(login));
         PrintWriter err = spec.commandLine().getErr();
         try (ProgressBar bar = ProgressBars.of("export").setUnit(" messages", 1).build()) {
             var export =
@@ -97,6 +113,7 @@ public final class ExportCommand implements Callable<Integer> {
                             bar::stepTo,
                             (what, reason) ->
                                     TerminalText.println(err, "left out: " + what + ": " + reason));
+            past.ifPresent(export::use);
             export.write(mailbox(), bar::maxHint);
             return export;
         }

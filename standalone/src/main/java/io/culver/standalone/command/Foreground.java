@@ -67,10 +67,14 @@ final class Foreground {
         return server;
     }
 
-    /** Adds the account that the options name, unless it exists. Returns whether it did. */
+    /**
+     * Adds the account that the options name, unless it exists, or the site is not the primary.
+     * Returns whether it did.
+     */
     static boolean addAccount(
             CulverServer server, ServerOptions options, Map<String, Object> values) {
-        if (options.account == null) {
+        if (options.account == null
+                || server.node().filter(it -> it.core().copy().isHeld()).isPresent()) {
             return false;
         }
         if (options.password == null) {
@@ -99,6 +103,7 @@ final class Foreground {
         server.pop3().ifPresent(this::print);
         server.lmtp().ifPresent(lmtp -> out.printf("LMTP on %s%n", lmtp.address()));
         server.scripts().ifPresent(at -> out.printf("ManageSieve on %s%n", at));
+        server.site().ifPresent(at -> out.printf("Port for a standby on %s%n", at));
         server.http().ifPresent(at -> out.printf("HTTP on %s%n", at));
         out.flush();
     }

@@ -43,6 +43,14 @@ final class PackAccountCommand implements Callable<Integer> {
     private @Nullable Path file;
 
     @Option(
+            names = "--at",
+            paramLabel = "TIME",
+            description =
+                    "The account as it was at this time, also if it is deleted by now. "
+                            + TimeArguments.HELP)
+    private @Nullable String at;
+
+    @Option(
             names = Background.OPTION,
             description = Background.HELP + " 'task download' then writes its file.")
     private boolean isBackground;
@@ -83,6 +91,10 @@ final class PackAccountCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "Give either FILE, or --background without --backup");
         }
+        if (at != null && (isBackground || backup != null)) {
+            throw new ParameterException(
+                    spec.commandLine(), "--at needs FILE, and a running service");
+        }
         if (file == null) {
             return Background.start(new PackAccount(account.login()), spec);
         }
@@ -92,7 +104,10 @@ final class PackAccountCommand implements Callable<Integer> {
         }
         try (AdministrationClient client = RunningService.connect(spec)) {
             PackedAccount.writeFile(
-                    file, out -> new AccountMoves(client).pack(account.login(), out, progress));
+                    file,
+                    out ->
+                            new AccountMoves(client)
+                                    .pack(account.login(), TimeArguments.parse(at), out, progress));
         }
         PrintWriter out = spec.commandLine().getOut();
         out.println("account " + account + " packed into " + file);

@@ -78,6 +78,12 @@ final class ServerOptions {
     @Nullable Integer httpPort;
 
     @Option(
+            names = "--site-port",
+            paramLabel = "N",
+            description = "Lets a standby fetch from this port; 0 picks a free one.")
+    @Nullable Integer sitePort;
+
+    @Option(
             names = "--account",
             paramLabel = "NAME",
             description = "An account to add, unless it exists.")
@@ -114,6 +120,7 @@ final class ServerOptions {
         put(keys, "culver.sieve.port", sievePort);
         put(keys, "culver.http.enabled", httpPort == null ? null : true);
         put(keys, "culver.http.port", httpPort);
+        put(keys, "culver.site.port", sitePort);
         put(keys, "culver.imap.insecure-plaintext-login", insecurePlaintextLogin ? true : null);
         return keys;
     }

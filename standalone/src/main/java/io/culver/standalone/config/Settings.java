@@ -108,6 +108,7 @@ public final class Settings implements AutoCloseable {
                         CassandraSettings.class,
                         ObjectSettings.class,
                         AdministrationSettings.class,
+                        SiteSettings.class,
                         ManagementSettings.class,
                         TracingSettings.class)) {
             var _ = bound(type);
@@ -220,6 +221,10 @@ public final class Settings implements AutoCloseable {
 
     public AdministrationSettings administration() {
         return bound(AdministrationSettings.class);
+    }
+
+    public SiteSettings site() {
+        return bound(SiteSettings.class).checked();
     }
 
     public ManagementSettings management() {

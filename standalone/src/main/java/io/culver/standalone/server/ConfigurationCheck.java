@@ -31,6 +31,14 @@ public final class ConfigurationCheck {
             Stores.check(settings);
             var _ = Addresses.of("culver.http.port", "127.0.0.1", settings.http().port());
             harmless.put("culver.http.port", 0);
+            if (!settings.site().port().isEmpty()) {
+                var _ =
+                        Addresses.of(
+                                "culver.site.port",
+                                "127.0.0.1",
+                                Integer.parseInt(settings.site().port()));
+                harmless.put("culver.site.port", 0);
+            }
             harmless.putAll(MtaQuestions.harmless(settings));
             Buckets.open(settings.objects(), Clock.systemUTC())
                     .ifPresent(it -> it.buckets().forEach(Bucket::close));

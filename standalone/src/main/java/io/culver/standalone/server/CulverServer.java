@@ -218,6 +218,11 @@ public final class CulverServer implements AutoCloseable {
         return Optional.ofNullable(process.listening().get(HttpRole.NAME));
     }
 
+    /** Where a standby can fetch from this process. */
+    public Optional<InetSocketAddress> site() {
+        return Optional.ofNullable(process.listening().get("site"));
+    }
+
     /** Where this process checks the logins at MTAs, if it has a port for that. */
     public Optional<InetSocketAddress> auth() {
         return Optional.ofNullable(process.listening().get(MtaQuestions.AUTH));

@@ -97,7 +97,7 @@ final class GrpcServers {
                 .idleTimeout(NEVER_IDLE_DAYS, TimeUnit.DAYS);
     }
 
-    private static Server started(Server server, String where) {
+    static Server started(Server server, String where) {
         try {
             return server.start();
         } catch (IOException e) {

@@ -80,6 +80,7 @@ final class MailboxRole {
                                                 search.nodes(),
                                                 Optional.of(nodes))));
         MailboxNode node = started.node();
+        new SitePort(process).listen(node);
         var membership =
                 new Membership(times, node.core().accountsInUse(), nodes, peers, process.meters());
 
@@ -108,6 +109,7 @@ final class MailboxRole {
                                         new Surroundings(
                                                 process.data(), own, search, Optional.empty())));
         MailboxNode node = started.node();
+        new SitePort(process).listen(node);
         local.start(
                 tracing.serving(node.services()),
                 EnumSet.complementOf(EnumSet.of(MethodType.BIDI_STREAMING)),
@@ -157,7 +159,8 @@ final class MailboxRole {
                 settings.throttle().limits(),
                 settings.accounts().passwordRules(),
                 new SieveLanguage(settings.filters().limits()),
-                new RelaySetting(!settings.lmtp().relay().isEmpty()));
+                new RelaySetting(!settings.lmtp().relay().isEmpty()),
+                new SitePort(process).config());
     }
 
     private MailboxServiceConfig config() {

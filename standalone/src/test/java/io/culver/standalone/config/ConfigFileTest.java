@@ -59,6 +59,7 @@ class ConfigFileTest {
               ldap: {servers: s, start-tls: false, authority: a, bind-dn: b, password-file: c, base: d, filter: e, name-attribute: f, groups-attribute: g, add-accounts: true}
               services: {certificate: c, key: k, authority: a, accept-plaintext: true, insecure-plaintext: true}
               administration: {port: 5}
+              site: {port: 7443, address: s, pause: 2s, history: 40d, mebibytes-per-second: 9}
               objects:
                 endpoint: e
                 bucket: b
@@ -312,6 +313,9 @@ class ConfigFileTest {
                     settings.ldap());
             assertEquals(new ServicesSettings("c", "k", "a", true, true), settings.services());
             assertEquals(new AdministrationSettings(5), settings.administration());
+            assertEquals(
+                    new SiteSettings("7443", "s", seconds(2), Duration.ofDays(40), 9),
+                    settings.site());
             assertEquals(new EmbeddedSettings(6, true), settings.embedded());
             assertEquals(
                     new CassandraSettings(

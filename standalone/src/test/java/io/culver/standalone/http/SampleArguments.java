@@ -33,6 +33,8 @@ final class SampleArguments {
                     List.of("text"),
                     "import",
                     List.of("file"),
+                    "site reinit",
+                    List.of("keep"),
                     "message list",
                     List.of("mailbox"),
                     "message story",
@@ -41,6 +43,7 @@ final class SampleArguments {
     private static final Map<String, Object> BY_NAME =
             Map.ofEntries(
                     Map.entry("code", "123456"),
+                    Map.entry("keep", "/nowhere"),
                     Map.entry("file", "0".repeat(64)),
                     Map.entry("hash", ServedApi.HASH),
                     Map.entry("messageId", "<1@a>"),
@@ -86,6 +89,9 @@ final class SampleArguments {
                     || NEEDED.getOrDefault(route.type().name(), List.of()).contains(field.name())) {
                 arguments.put(field.name(), asArgument(field, value(field, account)));
             }
+        }
+        if (route.type().name().equals("site follow")) {
+            arguments.put("address", "127.0.0.1:1");
         }
         if (route.type().name().matches("(receiver|event) .*") && arguments.containsKey("name")) {
             arguments.put("domain", TwoDomains.OWN);

@@ -64,6 +64,11 @@ final class Desk implements AutoCloseable {
         return sites.getLast();
     }
 
+    /** A site that the caller closes. */
+    Site openStandby(Path data) throws IOException {
+        return new Site(data, clock);
+    }
+
     <T> Optional<T> any(List<T> all) {
         return all.isEmpty() ? Optional.empty() : Optional.of(all.get(random.nextInt(all.size())));
     }
@@ -132,7 +137,7 @@ final class Desk implements AutoCloseable {
     }
 
     /** The real time, and what was added. */
-    private static final class AheadClock extends Clock {
+    static final class AheadClock extends Clock {
         private final AtomicLong millis = new AtomicLong();
 
         void advance(Duration time) {

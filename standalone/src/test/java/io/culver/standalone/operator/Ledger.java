@@ -23,6 +23,7 @@ final class Ledger implements AutoCloseable {
             HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     private boolean isAway;
     private int events;
+    private int refused;
 
     Ledger() throws IOException {
         receiver.createContext("/", this::receive);
@@ -48,6 +49,10 @@ final class Ledger implements AutoCloseable {
         return events;
     }
 
+    synchronized int refused() {
+        return refused;
+    }
+
     synchronized void setAway(boolean is) {
         isAway = is;
     }
@@ -61,6 +66,7 @@ final class Ledger implements AutoCloseable {
 
     private synchronized boolean take(JsonNode call) {
         if (isAway) {
+            refused++;
             return false;
         }
         for (JsonNode it : call.path("data")) {

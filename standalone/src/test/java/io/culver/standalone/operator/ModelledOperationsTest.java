@@ -32,6 +32,8 @@ class ModelledOperationsTest {
                     "account names, account shared, group add, group remove",
                     "needs an account that follows another server: KeepUidsTest",
                     "account open, account uidls",
+                    "needs the history of a standby: StandbyTest",
+                    "site erase, site restore",
                     "changes no mail, number or right",
                     "dialogue start, dialogue stop, event confirm, export, file clear, file delete, receiver remove, search verify",
                     "runs at the beginning or the end of each seed",

@@ -24,6 +24,7 @@ import java.util.Set;
 /** Runs two sites by seed. The outcome of each command decides what the model expects. */
 final class SimulatedOperator {
     private static final int STEPS = 50;
+    private static final int STEPS_AFTER_SWITCH = 8;
 
     /** Few, so that they are used again. */
     private static final List<String> NAMES =
@@ -63,7 +64,8 @@ final class SimulatedOperator {
     static Set<Step> run(long seed, Path folder) throws IOException {
         try (var desk = new Desk(seed)) {
             try {
-                return new SimulatedOperator(desk, folder).run();
+                return new SimulatedOperator(desk, folder)
+                        .run(seed % 2 == 0 ? Step.SWITCH_SITES : Step.LOSE_SITE);
             } catch (AssertionError | RuntimeException | IOException failure) {
                 throw new AssertionError(
                         "seed %d: %s%n%s"
@@ -74,7 +76,7 @@ final class SimulatedOperator {
         }
     }
 
-    private Set<Step> run() throws IOException {
+    private Set<Step> run(Step toStandby) throws IOException {
         old.must("account add old --password=PASSWORD");
         for (Site site : sites) {
             site.must("objects status");
@@ -86,8 +88,8 @@ final class SimulatedOperator {
             }
             assertTrue(pack(site, site.all(false).getFirst()) && backUp(site));
         }
-        for (int i = 0; i < STEPS; i++) {
-            take(Step.any(desk.random), desk.any(sites).orElseThrow());
+        for (int i = 0; i <= STEPS + STEPS_AFTER_SWITCH; i++) {
+            take(i == STEPS ? toStandby : Step.any(desk.random), desk.any(sites).orElseThrow());
         }
         for (Site site : sites) {
             undeleteAll(site);
@@ -121,6 +123,10 @@ final class SimulatedOperator {
                     case TO_BUCKET -> desk.run(site, "objects move", _ -> {});
                     case FROM_BUCKET -> desk.run(site, "objects return", _ -> {});
                     case KILL -> kill(site);
+                    case SWITCH_SITES, LOSE_SITE ->
+                            declareOriginal(site)
+                                    && new SiteSwitch(desk, site)
+                                            .run(newFile(), step == Step.LOSE_SITE);
                     default -> account.isPresent() && take(step, site, account.get());
                 };
         if (isDone) {

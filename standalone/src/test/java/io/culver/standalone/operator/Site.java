@@ -9,11 +9,16 @@ import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.node.api.Caller;
+import io.culver.node.site.ShowSite;
+import io.culver.node.site.SiteStatus;
 import io.culver.standalone.Culver;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
+import io.culver.testkit.Eventually;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -25,6 +30,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Clock;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,12 +53,15 @@ final class Site implements AutoCloseable {
     private final Path data;
     private final Clock clock;
     private final FakeS3 bucket = new FakeS3();
+    private final int sitePort = ReservedPort.next();
+    private List<String> keys;
     private CulverServer server;
 
     /** How a command has ended, with all that it printed. */
     record Ended(int exit, String output) {}
 
-    Site(Path data, Clock clock) throws IOException {
+    Site(Path data, Clock clock, String... keys) throws IOException {
+        this.keys = List.of(keys);
         this.data = data;
         this.clock = clock;
         server = start();
@@ -64,6 +73,8 @@ final class Site implements AutoCloseable {
                         "store=embedded",
                         "data=" + data,
                         "imap.port=0",
+                        "site.port=" + sitePort,
+                        "site.pause=20ms",
                         "imap.insecure-plaintext-login=true",
                         "pop3.enabled=true",
                         "pop3.port=0",
@@ -78,7 +89,59 @@ final class Site implements AutoCloseable {
                         "objects.mebibytes-per-second=1000")
                 .map(it -> it.split("=", 2))
                 .forEach(it -> settings.put("culver." + it[0], it[1]));
+        keys.stream()
+                .map(it -> it.split("=", 2))
+                .forEach(it -> settings.put("culver." + it[0], it[1]));
         return CulverServer.start(Settings.of(settings), clock);
+    }
+
+    /** The command by which another site follows this one. */
+    String invite() throws IOException {
+        return "site follow 127.0.0.1:%d --invitation=%s"
+                .formatted(
+                        sitePort,
+                        Files.writeString(
+                                Files.createTempFile(data.getParent(), "invitation", ""),
+                                must("site add other")));
+    }
+
+    SiteStatus status() {
+        return server.node().orElseThrow().dispatcher().run(new ShowSite(), Caller.OPERATOR);
+    }
+
+    /** Waits until the standby has, or names, all that was acknowledged so far. */
+    SiteStatus awaitPass() {
+        Instant now = clock.instant();
+        try {
+            Eventually.eventually(() -> status().complete().filter(now::isBefore).isPresent());
+        } catch (AssertionError late) {
+            throw new AssertionError(status().toString(), late);
+        }
+        return status();
+    }
+
+    /** Waits until this primary knows that its standby lacks nothing. */
+    void awaitStandby() {
+        var _ = awaitPass();
+        Eventually.eventually(() -> status().leftOut() == 0);
+    }
+
+    void sweep(AccountId account) {
+        var _ = server.node().orElseThrow().core().mail().owners().retention().sweep(account);
+    }
+
+    void restart(String... others) throws IOException {
+        keys = List.of(others);
+        server.close();
+        server = start();
+    }
+
+    /** Copies the store as a snapshot of its disk does: without the mark of a backup. */
+    Path snapshot(Path to) throws IOException {
+        server.close();
+        copy(data.resolve("store"), to);
+        server = start();
+        return to;
     }
 
     Path data() {

@@ -25,6 +25,18 @@ enum Step {
     FROM_BUCKET(1, "objects return"),
     TASK(2, "task cancel"),
     KILL(3),
+
+    /** Each seed has one of these two. */
+    SWITCH_SITES(
+            0,
+            "site add",
+            "site follow",
+            "site pause",
+            "site resume",
+            "site reinit",
+            "site demote",
+            "site remove"),
+    LOSE_SITE(0, "site promote", "site rescue"),
     SHARE(3, "mailbox share"),
     ACT_FOR_OTHERS(1, "account acts-for-others"),
     INDEX(3, "search rebuild");

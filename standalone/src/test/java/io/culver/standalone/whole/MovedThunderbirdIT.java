@@ -157,8 +157,7 @@ class MovedThunderbirdIT {
     }
 
     /** Shows the client's output up to the request to move the account, or to the end. */
-    private static boolean readUntilAsked(BufferedReader output, List<String> lines)
-            throws IOException {
+    static boolean readUntilAsked(BufferedReader output, List<String> lines) throws IOException {
         String line = output.readLine();
         while (line != null) {
             System.out.println(line);

@@ -60,6 +60,9 @@ final class SchemaMigrator {
      */
     static final int NEEDS_BUCKET = 4;
 
+    /** Recorded once the keyspace has a standby, or is one. Version 0.3 then refuses to start. */
+    static final int IS_SITE = 5;
+
     private static final int FIRST_ADDITION = 1_001;
 
     /**
@@ -124,7 +127,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(NEEDS_BUCKET + 1).isPresent()) {
+        if (versions.find(IS_SITE + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -145,7 +148,7 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= NEEDS_BUCKET)
+        return (version >= 1 && version <= IS_SITE)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == RESTORING;

@@ -30,6 +30,9 @@ final class DataDirectory {
     /** Added to either format while some mail may be in a bucket only. */
     private static final int WITH_BUCKET = 2;
 
+    /** Added to any of these once the store has a standby, or is one. */
+    private static final int AS_SITE = 4;
+
     private static final String PREFIX = "culver-store ";
 
     /** The last format whose file was not synced, so that a power cut could leave it empty. */
@@ -53,18 +56,36 @@ final class DataDirectory {
         }
         int found = check(format, Files.notExists(format) ? "" : text(format).strip());
         PrivateFiles.createDirectories(database(directory));
-        return found == FORMAT || found == FORMAT + WITH_BUCKET;
+        return (found - EARLIEST) % WITH_BUCKET != 0;
     }
 
     static boolean needsBucket(Path directory) throws IOException {
+        return ((number(directory) - EARLIEST) & WITH_BUCKET) != 0;
+    }
+
+    static boolean isSite(Path directory) throws IOException {
+        return Files.exists(directory.resolve("FORMAT")) && number(directory) >= EARLIEST + AS_SITE;
+    }
+
+    static void markAsSite(Path directory) throws IOException {
+        if (!isSite(directory)) {
+            PrivateFiles.write(
+                    directory.resolve("FORMAT"), PREFIX + (number(directory) + AS_SITE) + "\n");
+        }
+    }
+
+    private static int number(Path directory) throws IOException {
         Path format = directory.resolve("FORMAT");
-        return check(format, text(format).strip()) > FORMAT;
+        return check(format, text(format).strip());
     }
 
     /** Creates a directory without a database, or replaces its format. */
     static void create(Path directory, boolean isLatest, boolean needsBucket) throws IOException {
         PrivateFiles.createDirectories(directory);
-        int format = (isLatest ? FORMAT : EARLIEST) + (needsBucket ? WITH_BUCKET : 0);
+        int format =
+                (isLatest ? FORMAT : EARLIEST)
+                        + (needsBucket ? WITH_BUCKET : 0)
+                        + (isSite(directory) ? AS_SITE : 0);
         PrivateFiles.write(directory.resolve("FORMAT"), PREFIX + format + "\n");
     }
 
@@ -86,10 +107,11 @@ final class DataDirectory {
                 format.matches(PREFIX + "[0-9]{1,9}")
                         ? Integer.parseInt(format.substring(PREFIX.length()))
                         : 0;
-        if (found > FORMAT + WITH_BUCKET) {
+        if (found > FORMAT + WITH_BUCKET + AS_SITE) {
             throw new UnusableStoreException(
                     "data directory %s was written by a newer Culver (format %d, this one reads %d): run that version; if there was none, %s is damaged"
-                            .formatted(file.getParent(), found, FORMAT + WITH_BUCKET, file));
+                            .formatted(
+                                    file.getParent(), found, FORMAT + WITH_BUCKET + AS_SITE, file));
         }
         if (found < EARLIEST) {
             throw new UnusableStoreException(

@@ -4,7 +4,6 @@ import io.culver.file.DurableFiles;
 import io.culver.file.PrivateFiles;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.storage.NeedsBucket;
 import io.culver.storage.StoreBackup;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -20,10 +19,10 @@ public final class EmbeddedBackup implements StoreBackup {
             "that of the Debian package may write below /var/backups/culver";
 
     private final Database database;
-    private final NeedsBucket needsBucket;
+    private final FormatMarks marks;
 
-    public EmbeddedBackup(Database database, NeedsBucket needsBucket) {
-        this.needsBucket = needsBucket;
+    public EmbeddedBackup(Database database, FormatMarks marks) {
+        this.marks = marks;
         this.database = database;
     }
 
@@ -35,10 +34,13 @@ public final class EmbeddedBackup implements StoreBackup {
         Path part = directory.resolveSibling(directory.getFileName() + ".part");
         try {
             PrivateFiles.deleteDirectory(part);
-            DataDirectory.create(part, database.hasLatestFormat(), needsBucket.isSet());
+            DataDirectory.create(part, database.hasLatestFormat(), marks.isSet());
             database.copyTo(DataDirectory.database(part));
-            if (needsBucket.isSet()) { // maybe only since the copy began
+            if (marks.isSet()) { // maybe only since the copy began
                 DataDirectory.create(part, database.hasLatestFormat(), true);
+            }
+            if (marks.isSite()) {
+                DataDirectory.markAsSite(part);
             }
             PrivateFiles.write(part.resolve(Recovery.BACKUP), "");
             DurableFiles.rename(part, directory);

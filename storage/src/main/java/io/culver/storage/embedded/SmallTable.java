@@ -2,7 +2,10 @@ package io.culver.storage.embedded;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * The tables that share RocksDB's default column family. Versions of Culver that do not know a
@@ -51,6 +54,7 @@ public enum SmallTable {
     /** See {@code EmbeddedSharedPositionRows}. */
     EVENT_POSITION(26);
 
+    private static final int PAGE = 256;
     private static final int ID_BYTES = 16;
     private static final int PREFIX_BYTES = 1 + ID_BYTES;
 
@@ -101,5 +105,18 @@ public enum SmallTable {
     /** What follows the account id in a key. */
     public static byte[] rest(byte[] key) {
         return Arrays.copyOfRange(key, PREFIX_BYTES, key.length);
+    }
+
+    /** Visits key and value of all rows, page by page. */
+    public void forEach(Database database, BiConsumer<byte[], byte[]> visitor) {
+        byte[] from = first();
+        List<Map.Entry<byte[], byte[]>> page;
+        do {
+            page = database.scan(ColumnFamily.DEFAULT, from, last(), PAGE, Map::entry);
+            for (var row : page) {
+                visitor.accept(row.getKey(), row.getValue());
+                from = Arrays.copyOf(row.getKey(), row.getKey().length + 1);
+            }
+        } while (page.size() == PAGE);
     }
 }

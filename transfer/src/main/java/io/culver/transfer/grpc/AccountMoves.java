@@ -21,7 +21,9 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -80,6 +82,23 @@ public final class AccountMoves {
                 out -> {
                     var _ = read(ReadAccountRequest.newBuilder().setWhole(true), login, out);
                 });
+    }
+
+    /** The same with the state that it had at a time, if one is given. */
+    public void pack(LoginName login, Optional<Instant> at, OutputStream to, LongConsumer progress)
+            throws IOException {
+        if (at.isEmpty()) {
+            pack(login, to, progress);
+            return;
+        }
+        PackedAccount.write(
+                to,
+                progress,
+                out ->
+                        Responses.takeAll(
+                                streams().readPast(PastMail.request(login, at.get())),
+                                ServiceCalls.SILENCE,
+                                out));
     }
 
     /**

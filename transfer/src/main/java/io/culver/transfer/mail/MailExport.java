@@ -8,6 +8,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.MessageRow;
 import io.culver.model.Octets;
 import io.culver.transfer.grpc.AccountMail;
+import io.culver.transfer.grpc.PastMail;
 import io.culver.transfer.grpc.ServiceConnection;
 import io.culver.transfer.mailfile.FoundFolder;
 import io.culver.transfer.mailfile.FoundMessage;
@@ -34,6 +35,7 @@ public final class MailExport {
     private final MailSink sink;
     private final LongConsumer progress;
     private final BiConsumer<String, String> damage;
+    private Optional<PastMail> past = Optional.empty();
     private long written;
     private long alreadyThere;
     private long failed;
@@ -55,8 +57,15 @@ public final class MailExport {
         this.damage = damage;
     }
 
+    /** Exports this state of the account instead of the present one. */
+    public void use(PastMail state) {
+        past = Optional.of(state);
+    }
+
     public List<ListedMailbox> mailboxes() {
-        return mail.mailboxes().stream().filter(listed -> listed.id().isPresent()).toList();
+        return past.map(PastMail::mailboxes).orElseGet(mail::mailboxes).stream()
+                .filter(listed -> listed.id().isPresent())
+                .toList();
     }
 
     /**
@@ -73,7 +82,12 @@ public final class MailExport {
             throw new MailException(MailError.NO_SUCH_MAILBOX, "No such mailbox: " + only.get());
         }
         total.accept(
-                mailboxes.stream().mapToLong(it -> mail.open(it.name()).status().messages()).sum());
+                mailboxes.stream()
+                        .mapToLong(it ->
+                                past.isPresent()
+                                        ? past.get().rows(it).size()
+                                        : mail.open(it.name()).status().messages())
+                        .sum());
         mailboxes.forEach(this::write);
     }
 
@@ -84,7 +98,9 @@ public final class MailExport {
             String folder = name.isInbox() ? "" : name.value();
             sink.folder(new FoundFolder(folder, mailbox.isSubscribed(), mailbox.use()));
             List<MessageRow> rows = new ArrayList<>();
-            mail.rows(mail.open(name), rows::addAll);
+            past.ifPresentOrElse(
+                    it -> rows.addAll(it.rows(mailbox)),
+                    () -> mail.rows(mail.open(name), rows::addAll));
             for (int i = 0; i < rows.size(); i += READ_AT_ONCE) {
                 List<MessageRow> page = rows.subList(i, Math.min(i + READ_AT_ONCE, rows.size()));
                 write(folder, missing(page));
@@ -147,7 +163,8 @@ public final class MailExport {
         } catch (MailException e) {
             if (rows.size() > 1) {
                 left.forEach(row -> write(folder, List.of(row)));
-            } else if (e.error() == MailError.CORRUPTION) {
+            } else if (e.error() == MailError.CORRUPTION
+                    || (past.isPresent() && e.error() == MailError.NO_SUCH_MESSAGE)) {
                 fail(folder + " " + rows.getFirst().uid().value(), e);
             } else if (e.error() != MailError.NO_SUCH_MESSAGE) { // expunged in the meantime
                 throw e;

@@ -201,4 +201,14 @@ final class CassandraAccountDirectory implements AccountDirectory {
     public void forgetDeletion(AccountId account) {
         deletions.delete(account);
     }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return deletions.find(account);
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        deletions.write(deletion);
+    }
 }

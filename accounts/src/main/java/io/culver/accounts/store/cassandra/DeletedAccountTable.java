@@ -9,6 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.TokenRanges;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,6 +23,11 @@ final class DeletedAccountTable {
             UPDATE deleted_account SET login = :login, password_hash = :hash, names = :names,
             disabled = :disabled, deleted_at = :time
             WHERE account_id = :account IF deleted_at != :time
+            """;
+    private static final String FIND =
+            """
+            SELECT account_id, login, password_hash, names, disabled, deleted_at FROM deleted_account
+            WHERE account_id = :account
             """;
     private static final String DELETE =
             """
@@ -44,6 +50,7 @@ final class DeletedAccountTable {
     private final CqlClient client;
     private final PreparedStatement write;
     private final PreparedStatement delete;
+    private final PreparedStatement find;
     private final PreparedStatement list;
     private final PreparedStatement listRange;
 
@@ -51,6 +58,7 @@ final class DeletedAccountTable {
         this.client = client;
         write = client.prepare(WRITE);
         delete = client.prepare(DELETE);
+        find = client.prepare(FIND);
         list = client.prepare(LIST);
         listRange = client.prepare(LIST_RANGE);
     }
@@ -67,6 +75,11 @@ final class DeletedAccountTable {
                                         .setString("hash", entry.hash().phc())
                                         .setInstant("time", deletion.time()))
                         .isApplied();
+    }
+
+    Optional<Deletion> find(AccountId account) {
+        return client.row(find.bind().setUuid("account", account.value()).setIdempotent(true))
+                .map(DeletedAccountTable::deletion);
     }
 
     void delete(AccountId account) {

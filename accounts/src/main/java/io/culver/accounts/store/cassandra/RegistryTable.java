@@ -3,16 +3,19 @@ package io.culver.accounts.store.cassandra;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.TokenRanges;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,15 @@ final class RegistryTable implements Registry {
             """
             UPDATE registry SET value = :next WHERE section = :section AND name = :name
             IF value = :value
+            """;
+    private static final String SCAN =
+            """
+            SELECT section, name, value FROM registry
+            """;
+    private static final String SCAN_RANGE =
+            """
+            SELECT section, name, value FROM registry
+            WHERE token(section) >= :first_token AND token(section) <= :last_token
             """;
     private static final String DELETE =
             """
@@ -48,10 +60,14 @@ final class RegistryTable implements Registry {
     private final List<Lock> turns =
             Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(1024).toList();
 
+    private static final int PAGE_ROWS = 500;
+
     private final CqlClient client;
     private final PreparedStatement insert;
     private final PreparedStatement replace;
     private final PreparedStatement delete;
+    private final PreparedStatement scanRange;
+    private final PreparedStatement scan;
     private final PreparedStatement find;
     private final PreparedStatement list;
 
@@ -60,6 +76,8 @@ final class RegistryTable implements Registry {
         insert = client.prepare(INSERT);
         replace = client.prepare(REPLACE);
         delete = client.prepare(DELETE);
+        scanRange = client.prepare(SCAN_RANGE);
+        scan = client.prepare(SCAN);
         find = client.prepare(FIND);
         list = client.prepare(LIST);
     }
@@ -119,5 +137,19 @@ final class RegistryTable implements Registry {
                 .setString("section", row.section())
                 .setString("name", row.name())
                 .setByteBuffer("value", row.value().asReadOnlyBuffer());
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
+        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, scanRange, scan)
+                .ifPresent(it ->
+                        client.scan(
+                                it.setPageSize(PAGE_ROWS),
+                                row ->
+                                        visitor.accept(
+                                                new Row(
+                                                        Columns.text(row, "section"),
+                                                        Columns.text(row, "name"),
+                                                        Columns.octets(row, "value")))));
     }
 }

@@ -1,13 +1,17 @@
 package io.culver.accounts.store.cassandra;
 
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.TokenRanges;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * Table {@code shared_with}: one partition per user, one row per account that shares mailboxes. All
@@ -29,16 +33,34 @@ final class SharedWithTable implements SharingRecords {
             SELECT user_id, owner_id, owner_login FROM shared_with
             WHERE user_id IN :users PER PARTITION LIMIT :most
             """;
+    private static final String FIND =
+            """
+            SELECT owner_login FROM shared_with WHERE user_id = :user AND owner_id = :owner
+            """;
+    private static final String SCAN =
+            """
+            SELECT user_id, owner_id FROM shared_with
+            """;
+    private static final String SCAN_RANGE =
+            """
+            SELECT user_id, owner_id FROM shared_with
+            WHERE token(user_id) >= :first_token AND token(user_id) <= :last_token
+            """;
     private static final String DELETE =
             """
             DELETE FROM shared_with WHERE user_id = :user AND owner_id = :owner IF EXISTS
             """;
+
+    private static final int PAGE_ROWS = 500;
 
     private final CqlClient client;
     private final PreparedStatement insert;
     private final PreparedStatement update;
     private final PreparedStatement select;
     private final PreparedStatement delete;
+    private final PreparedStatement scanRange;
+    private final PreparedStatement scan;
+    private final PreparedStatement find;
 
     SharedWithTable(CqlClient client) {
         this.client = client;
@@ -46,6 +68,9 @@ final class SharedWithTable implements SharingRecords {
         update = client.prepare(UPDATE);
         select = client.prepare(SELECT);
         delete = client.prepare(DELETE);
+        scanRange = client.prepare(SCAN_RANGE);
+        scan = client.prepare(SCAN);
+        find = client.prepare(FIND);
     }
 
     @Override
@@ -96,5 +121,27 @@ final class SharedWithTable implements SharingRecords {
     @Override
     public void deleteAll(AccountId user) {
         owners(List.of(user), Integer.MAX_VALUE).forEach(it -> delete(user, it.account()));
+    }
+
+    @Override
+    public Optional<Owner> find(AccountId user, AccountId owner) {
+        return client.row(
+                        find.bind()
+                                .setUuid("user", user.value())
+                                .setUuid("owner", owner.value())
+                                .setIdempotent(true))
+                .map(row -> Owner.parse(owner, Columns.text(row, "owner_login")));
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, scanRange, scan)
+                .ifPresent(it ->
+                        client.scan(
+                                it.setPageSize(PAGE_ROWS),
+                                row ->
+                                        visitor.accept(
+                                                new AccountId(Columns.uuid(row, "user_id")),
+                                                new AccountId(Columns.uuid(row, "owner_id")))));
     }
 }

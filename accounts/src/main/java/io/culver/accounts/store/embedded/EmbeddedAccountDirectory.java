@@ -141,6 +141,13 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
 
     /** Adds the record and deletes the account, atomically. */
     private void delete(Keyed row, Deletion deletion) {
+        database.write(batch -> {
+            delete(batch, row);
+            put(batch, deletion);
+        });
+    }
+
+    private static void put(Batch batch, Deletion deletion) {
         DirectoryEntry entry = deletion.entry();
         byte[] login = key(entry.login());
         byte[] hash = entry.hash().phc().getBytes(StandardCharsets.UTF_8);
@@ -151,11 +158,9 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
                         .put(login)
                         .put(hash)
                         .array();
-        database.write(batch -> {
-            delete(batch, row);
-            batch.put(ColumnFamily.DIRECTORY, key(entry.account()), record);
-            putMore(batch, SmallTable.DELETED_ACCOUNT, new Keyed(entry.login(), entry));
-        });
+        batch.put(ColumnFamily.DIRECTORY, key(entry.account()), record);
+        batch.delete(ColumnFamily.DEFAULT, more(SmallTable.DELETED_ACCOUNT, entry.account()));
+        putMore(batch, SmallTable.DELETED_ACCOUNT, new Keyed(entry.login(), entry));
     }
 
     private static void delete(Batch batch, Keyed row) {
@@ -354,5 +359,18 @@ final class EmbeddedAccountDirectory implements AccountDirectory {
 
     private static LoginName name(byte[] key) {
         return new LoginName(new String(key, StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return database.get(ColumnFamily.DIRECTORY, key(account))
+                .map(row -> deletion(key(account), row))
+                .map(it ->
+                        new Deletion(withMore(it.entry(), SmallTable.DELETED_ACCOUNT), it.time()));
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        database.write(batch -> put(batch, deletion));
     }
 }

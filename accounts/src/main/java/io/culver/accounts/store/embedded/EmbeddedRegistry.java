@@ -1,5 +1,6 @@
 package io.culver.accounts.store.embedded;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
 import io.culver.storage.embedded.ColumnFamily;
@@ -9,6 +10,7 @@ import io.culver.storage.embedded.SmallTable;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The registry in RocksDB: the key is {@code section NUL name}. */
 final class EmbeddedRegistry implements Registry {
@@ -78,5 +80,19 @@ final class EmbeddedRegistry implements Registry {
 
     private static byte[] key(String text) {
         return SmallTable.REGISTRY.key(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
+        if (slice.index() == 0) {
+            SmallTable.REGISTRY.forEach(
+                    database,
+                    (key, value) -> {
+                        String[] place =
+                                new String(key, 1, key.length - 1, StandardCharsets.UTF_8)
+                                        .split("\0", 2);
+                        visitor.accept(new Row(place[0], place[1], Octets.wrap(value)));
+                    });
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.accounts.store.embedded;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.storage.embedded.ColumnFamily;
@@ -9,7 +10,9 @@ import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 
 /**
  * Records of shared mailboxes in RocksDB: the key is {@code user owner}, the value a login name.
@@ -64,6 +67,25 @@ final class EmbeddedSharingRecords implements SharingRecords {
                     batch.delete(ColumnFamily.DEFAULT, key(user, owner.account()));
                 }
             });
+        }
+    }
+
+    @Override
+    public Optional<Owner> find(AccountId user, AccountId owner) {
+        return database.get(ColumnFamily.DEFAULT, key(user, owner))
+                .map(it -> Owner.parse(owner, new String(it, StandardCharsets.UTF_8)));
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+        if (slice.index() == 0) {
+            SmallTable.SHARED_WITH.forEach(
+                    database,
+                    (key, _) ->
+                            visitor.accept(
+                                    new AccountId(SmallTable.id(key)),
+                                    new AccountId(
+                                            RowKeys.uuid(ByteBuffer.wrap(SmallTable.rest(key))))));
         }
     }
 }

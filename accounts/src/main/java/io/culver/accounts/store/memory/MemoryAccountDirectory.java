@@ -130,4 +130,16 @@ final class MemoryAccountDirectory implements AccountDirectory {
     public void forgetDeletion(AccountId account) {
         var _ = locked(() -> Optional.ofNullable(deletions.remove(account)));
     }
+
+    @Override
+    public Optional<Deletion> findDeletion(AccountId account) {
+        return locked(() -> Optional.ofNullable(deletions.get(account)));
+    }
+
+    @Override
+    public void putDeletion(Deletion deletion) {
+        var _ =
+                locked(() ->
+                        Optional.ofNullable(deletions.put(deletion.entry().account(), deletion)));
+    }
 }

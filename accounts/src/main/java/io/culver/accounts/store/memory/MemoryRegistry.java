@@ -1,5 +1,6 @@
 package io.culver.accounts.store.memory;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.model.Octets;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The registry in memory. */
 final class MemoryRegistry implements Registry {
@@ -47,5 +49,16 @@ final class MemoryRegistry implements Registry {
 
     private NavigableMap<String, Row> of(String section) {
         return sections.computeIfAbsent(section, _ -> new TreeMap<>(IN_UTF_8));
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
+        if (slice.index() == 0) {
+            all().forEach(visitor);
+        }
+    }
+
+    private synchronized List<Row> all() {
+        return sections.values().stream().flatMap(it -> it.values().stream()).toList();
     }
 }

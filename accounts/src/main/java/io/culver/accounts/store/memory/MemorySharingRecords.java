@@ -1,11 +1,13 @@
 package io.culver.accounts.store.memory;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /** Records of shared mailboxes in memory. */
 final class MemorySharingRecords implements SharingRecords {
@@ -32,5 +34,19 @@ final class MemorySharingRecords implements SharingRecords {
     @Override
     public synchronized void deleteAll(AccountId user) {
         records.remove(user);
+    }
+
+    @Override
+    public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
+        if (slice.index() == 0) {
+            for (AccountId user : users()) {
+                owners(List.of(user), Integer.MAX_VALUE)
+                        .forEach(it -> visitor.accept(user, it.account()));
+            }
+        }
+    }
+
+    private synchronized List<AccountId> users() {
+        return List.copyOf(records.keySet());
     }
 }

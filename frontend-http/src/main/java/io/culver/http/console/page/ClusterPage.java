@@ -3,10 +3,15 @@ package io.culver.http.console.page;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
+import io.culver.model.MailException;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ShowCluster;
+import io.culver.node.site.ShowSite;
+import io.culver.node.site.SiteStatus;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The cluster in one picture. */
 final class ClusterPage {
@@ -15,11 +20,24 @@ final class ClusterPage {
     private ClusterPage() {}
 
     private static Response show(Visit visit) {
-        return draw(visit, visit.run(new ShowCluster()));
+        return draw(visit, visit.run(new ShowCluster()), site(visit));
     }
 
-    static Response draw(Visit visit, ClusterState cluster) {
-        return visit.show("cluster", Map.of("cluster", cluster, "isWell", isWell(cluster)));
+    /**
+     * Absent without a standby. The page is needed most while the store is away, or the node is of
+     * an earlier version.
+     */
+    private static Optional<SiteStatus> site(Visit visit) {
+        try {
+            return Optional.of(visit.run(new ShowSite())).filter(it -> it.standby().isPresent());
+        } catch (MailException | StatusRuntimeException _) {
+            return Optional.empty();
+        }
+    }
+
+    static Response draw(Visit visit, ClusterState cluster, Optional<SiteStatus> site) {
+        return visit.show(
+                "cluster", Map.of("cluster", cluster, "site", site, "isWell", isWell(cluster)));
     }
 
     private static boolean isWell(ClusterState cluster) {

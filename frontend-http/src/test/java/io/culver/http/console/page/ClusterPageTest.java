@@ -8,6 +8,8 @@ import io.culver.http.web.Response;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ClusterState.Readiness;
 import io.culver.node.grpc.OperationsClient;
+import io.culver.node.site.SiteStatus;
+import io.culver.node.site.link.SiteRole;
 import io.culver.storage.StoreLayout;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -21,6 +23,20 @@ import org.junit.jupiter.api.Test;
 
 /** The browser's test has only one process. */
 class ClusterPageTest {
+    private static final SiteStatus STANDBY =
+            new SiteStatus(
+                    SiteRole.PRIMARY,
+                    0,
+                    Optional.of("north"),
+                    Optional.empty(),
+                    Optional.of(Instant.EPOCH),
+                    Optional.of(7L),
+                    2,
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty());
+
     private static String textOf(ClusterState cluster) {
         var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
         var request =
@@ -43,7 +59,10 @@ class ClusterPageTest {
                                         token,
                                         client),
                         Instant.EPOCH);
-        byte[] page = ((Response.Whole) ClusterPage.draw(visit, cluster).body()).octets().toArray();
+        byte[] page =
+                ((Response.Whole) ClusterPage.draw(visit, cluster, Optional.of(STANDBY)).body())
+                        .octets()
+                        .toArray();
         return new String(page, StandardCharsets.UTF_8).replaceAll("(<[^>]*>|\\s)+", " ");
     }
 
@@ -85,6 +104,9 @@ class ClusterPageTest {
                         "m1 ready",
                         "m2 joining weight 40 of 100",
                         "s1 ready",
+                        "The standby north has every change from before",
+                        "Lag in seconds: 7",
+                        "leaves out: 2",
                         "c1 does not respond west , r1",
                         "old-mail ready")) {
             assertTrue(text.contains(part), part + " in " + text);

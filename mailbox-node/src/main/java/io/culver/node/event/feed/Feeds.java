@@ -6,6 +6,7 @@ import io.culver.mailbox.receiver.Senders;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.LogPositions;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.MailException;
@@ -128,6 +129,15 @@ public final class Feeds implements LogReceiver, AutoCloseable {
                         .toList();
         caller.filter(_ -> !isLeaving).ifPresent(calls -> feeds.forEach(it -> it.start(calls)));
         return feeds;
+    }
+
+    /** The receivers that were added beside version 0.3, whose positions have rows of their own. */
+    public Stream<LogPositions.Receiver> withOwnRows() {
+        return known.common().stream()
+                .flatMap(it ->
+                        it.positions() instanceof StoredPositions own
+                                ? Stream.of(own.receiver())
+                                : Stream.empty());
     }
 
     /** The feeds of a receiver, as far as this node knows it. */

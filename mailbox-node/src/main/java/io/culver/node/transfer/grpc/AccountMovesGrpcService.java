@@ -6,27 +6,36 @@ import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.ListedMailbox;
 import io.culver.model.ModSeq;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.node.transfer.move.AccountWriter;
 import io.culver.node.transfer.move.ArrivalCheck;
 import io.culver.node.transfer.move.Destination;
+import io.culver.node.transfer.move.PastAccount;
 import io.culver.proto.IdCodec;
+import io.culver.proto.MailboxCodec;
 import io.culver.proto.NameCodec;
+import io.culver.proto.RowCodec;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.CheckAccountResponse;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.proto.mailbox.v1.HoldAccountResponse;
+import io.culver.proto.mailbox.v1.ListPastResponse;
 import io.culver.proto.mailbox.v1.ReadAccountRequest;
+import io.culver.proto.mailbox.v1.ReadPastRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountRequest;
 import io.culver.proto.mailbox.v1.ReleaseAccountResponse;
 import io.culver.proto.mailbox.v1.WriteAccountResponse;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
+import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The gRPC service {@code culver.mailbox.v1.AccountMoves}. */
 public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMovesImplBase {
@@ -116,6 +125,46 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 ReleaseAccountResponse.newBuilder()
                         .setFollows(owners.statuses().isFollowing(account))
                         .build());
+    }
+
+    @Override
+    public void readPast(ReadPastRequest request, StreamObserver<AccountParts> responses) {
+        PastAccount past = past(request);
+        streaming.answer(
+                responses,
+                out -> {
+                    var parts = new AccountPartBatches(out);
+                    reader.readState(past.entry(), past.state(), parts);
+                    parts.flush();
+                });
+    }
+
+    @Override
+    public void listPast(ReadPastRequest request, StreamObserver<ListPastResponse> responses) {
+        PastAccount past = past(request);
+        streaming.answer(responses, out -> past.state().list().forEach(it -> list(past, it, out)));
+    }
+
+    private static void list(
+            PastAccount past, ListedMailbox mailbox, Consumer<ListPastResponse> out) {
+        var response =
+                ListPastResponse.newBuilder()
+                        .setAccountId(IdCodec.encode(past.entry().account()))
+                        .setMailbox(MailboxCodec.encode(mailbox));
+        out.accept(response.build());
+        past.state().mailbox(mailbox.name()).stream()
+                .flatMap(it -> it.messages().segments().stream())
+                .map(it ->
+                        RowCodec.encode(IntStream.range(0, it.count()).mapToObj(it::row).toList()))
+                .forEach(it -> out.accept(response.setRows(it).build()));
+    }
+
+    private PastAccount past(ReadPastRequest request) {
+        return PastAccount.find(
+                here.accounts().directory(),
+                owners,
+                NameCodec.loginName(request.getLogin()),
+                Instant.ofEpochMilli(request.getTime()));
     }
 
     private AccountId find(String login) {

@@ -4,7 +4,11 @@ import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.Octets;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.mailbox.v1.AccountParts;
+import io.culver.transfer.grpc.PackedAccount;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Sends the parts of an account in their order: small contents together, others by themselves. */
 public final class AccountPartBatches implements Consumer<AccountPart> {
@@ -41,5 +45,21 @@ public final class AccountPartBatches implements Consumer<AccountPart> {
             batch = AccountParts.newBuilder();
             octets = 0;
         }
+    }
+
+    /** Writes an account to a file, as {@code account pack} does. */
+    public static void pack(Path file, LongConsumer progress, Consumer<Consumer<AccountPart>> parts)
+            throws IOException {
+        PackedAccount.writeFile(
+                file,
+                to ->
+                        PackedAccount.write(
+                                to,
+                                progress,
+                                out -> {
+                                    var batches = new AccountPartBatches(out);
+                                    parts.accept(batches);
+                                    batches.flush();
+                                }));
     }
 }

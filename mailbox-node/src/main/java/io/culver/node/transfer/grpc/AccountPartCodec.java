@@ -35,7 +35,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** Converts the parts of accounts that are moved. */
-final class AccountPartCodec {
+public final class AccountPartCodec {
     private AccountPartCodec() {}
 
     /** Adds a part to a message. Only contents and objects can be there more than once. */
@@ -77,7 +77,7 @@ final class AccountPartCodec {
         }
     }
 
-    private static AccountEnd encode(AccountPart.End end) {
+    public static AccountEnd encode(AccountPart.End end) {
         var message =
                 AccountEnd.newBuilder()
                         .setAccountId(IdCodec.encode(end.entry().account()))
@@ -103,7 +103,7 @@ final class AccountPartCodec {
     }
 
     /** Passes on the parts of a message in their order. */
-    static void decode(AccountParts message, Consumer<AccountPart> out) {
+    public static void decode(AccountParts message, Consumer<AccountPart> out) {
         if (message.hasBeginning()) {
             out.accept(
                     new AccountPart.Beginning(
@@ -148,7 +148,7 @@ final class AccountPartCodec {
         }
     }
 
-    private static AccountPart.End decode(AccountEnd end) {
+    public static AccountPart.End decode(AccountEnd end) {
         return new AccountPart.End(
                 new DirectoryEntry(
                         NameCodec.loginName(end.getLogin()),

@@ -5,10 +5,13 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.AccountSnapshot;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
 import io.culver.mailbox.store.MetaPage;
@@ -16,6 +19,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
+import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
@@ -29,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.roaringbitmap.longlong.LongIterator;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Reads accounts whole, also while they are in use. Passes on octets as they are stored: what is
@@ -66,7 +71,13 @@ public final class AccountReader {
         if (since.equals(ModSeq.ZERO)) {
             out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
         }
-        LongIterator each = named.emails().getLongIterator();
+        readContents(account, named.emails(), out);
+        return named.upTo();
+    }
+
+    private void readContents(
+            AccountId account, Roaring64Bitmap emails, Consumer<AccountPart> out) {
+        LongIterator each = emails.getLongIterator();
         while (each.hasNext()) {
             List<EmailId> some = new ArrayList<>();
             while (each.hasNext() && some.size() < MailboxLimits.METAS_PER_READ) {
@@ -74,7 +85,6 @@ public final class AccountReader {
             }
             readContents(account, some, out);
         }
-        return named.upTo();
     }
 
     private void readContents(AccountId account, List<EmailId> emails, Consumer<AccountPart> out) {
@@ -162,6 +172,30 @@ public final class AccountReader {
                         MailError.UNAVAILABLE, "The account changes too fast to be read");
             }
         }
+    }
+
+    /**
+     * Reads one retained state of an account, without its past. Passwords and settings are the
+     * latest.
+     */
+    public void readState(DirectoryEntry entry, AccountState state, Consumer<AccountPart> out) {
+        AccountId account = entry.account();
+        AccountSnapshot snapshot = owners.shipped(account).snapshot(state);
+        out.accept(new AccountPart.Beginning(account, entry.names(), AccountPart.Terms.NONE));
+        readContents(account, NewContents.of(state), out);
+        snapshot.objects()
+                .forEach((id, octets) -> out.accept(new AccountPart.CheckpointObject(id, octets)));
+        out.accept(new AccountPart.Entries(state.seq(), List.of(snapshot.entry())));
+        store.uidls().forEach(account, it -> out.accept(new AccountPart.UidlPage(it)));
+        out.accept(
+                end(
+                        entry,
+                        new Head(
+                                state.seq(),
+                                Optional.empty(),
+                                Optional.of(EntryHash.of(snapshot.entry())),
+                                Optional.of(snapshot.checkpoint()),
+                                state.seq())));
     }
 
     private Head head(AccountId account) {

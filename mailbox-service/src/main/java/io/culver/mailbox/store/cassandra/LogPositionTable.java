@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
+import io.culver.storage.cassandra.VersionMark;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -112,5 +113,15 @@ final class LogPositionTable implements LogPositions {
     @Override
     public SharedPositionRows shared() {
         return shared;
+    }
+
+    @Override
+    public boolean isSite() {
+        return VersionMark.ofSite(client).isSet();
+    }
+
+    @Override
+    public void markAsSite() {
+        VersionMark.ofSite(client).set(true);
     }
 }

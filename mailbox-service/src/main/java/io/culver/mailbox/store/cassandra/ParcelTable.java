@@ -9,7 +9,7 @@ import io.culver.model.AccountId;
 import io.culver.storage.NeedsBucket;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
-import io.culver.storage.cassandra.NeedsBucketRow;
+import io.culver.storage.cassandra.VersionMark;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -103,7 +103,7 @@ final class ParcelTable implements ParcelRows {
 
     @Override
     public NeedsBucket needsBucket() {
-        return new NeedsBucketRow(client);
+        return VersionMark.ofBucket(client);
     }
 
     private static BoundStatement of(PreparedStatement statement, AccountId account, long number) {

@@ -9,15 +9,18 @@ import io.culver.model.ModSeq;
 import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
+import io.culver.storage.embedded.FormatMarks;
 import io.culver.storage.embedded.LockStripes;
 import io.culver.storage.embedded.RowKeys;
 import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * The positions of receivers in RocksDB, with the key {@code receiver slice account} and the value
@@ -33,10 +36,12 @@ final class EmbeddedLogPositions implements LogPositions {
     private static final int PAGE = 256;
 
     private final Database database;
+    private final FormatMarks marks;
     private final SharedPositionRows shared;
     private final LockStripes locks = new LockStripes();
 
-    EmbeddedLogPositions(Database database) {
+    EmbeddedLogPositions(Database database, FormatMarks marks) {
+        this.marks = marks;
         this.database = database;
         shared = new EmbeddedSharedPositionRows(database);
     }
@@ -92,8 +97,28 @@ final class EmbeddedLogPositions implements LogPositions {
 
     @Override
     public void forEach(Receiver receiver, DirectorySlice slice, Consumer<AccountId> visitor) {
-        byte[] from = key(receiver, slice.index(), new UUID(0, 0));
-        byte[] end = key(receiver, slice.index() + 1, new UUID(0, 0));
+        forEach(receiver, slice.index(), slice.index() + 1, visitor);
+    }
+
+    @Override
+    public List<AccountId> list(Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        List<AccountId> found = new ArrayList<>();
+        forEach(
+                receiver,
+                0,
+                receiver.sliceCount(),
+                it -> {
+                    if (found.size() < limit && slices.test(receiver.sliceOf(it))) {
+                        found.add(it);
+                    }
+                });
+        return found;
+    }
+
+    private void forEach(
+            Receiver receiver, int firstSlice, int endSlice, Consumer<AccountId> visitor) {
+        byte[] from = key(receiver, firstSlice, new UUID(0, 0));
+        byte[] end = key(receiver, endSlice, new UUID(0, 0));
         while (true) {
             List<byte[]> keys =
                     database.scan(ColumnFamily.DEFAULT, from, end, PAGE, (key, _) -> key);
@@ -125,5 +150,15 @@ final class EmbeddedLogPositions implements LogPositions {
     @Override
     public SharedPositionRows shared() {
         return shared;
+    }
+
+    @Override
+    public boolean isSite() {
+        return marks.isSite();
+    }
+
+    @Override
+    public void markAsSite() {
+        marks.markAsSite();
     }
 }

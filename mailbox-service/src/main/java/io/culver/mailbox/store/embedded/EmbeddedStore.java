@@ -6,7 +6,7 @@ import io.culver.storage.StoreLayout;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.EmbeddedBackup;
 import io.culver.storage.embedded.EmbeddedConfig;
-import io.culver.storage.embedded.NeedsBucketFormat;
+import io.culver.storage.embedded.FormatMarks;
 import io.culver.storage.embedded.Recovery;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,20 +27,20 @@ public final class EmbeddedStore {
         var recovery = new Recovery(config.directory());
         Database database = recovery.open(config);
         var blobs = new EmbeddedBlobStore(database);
-        var needsBucket = new NeedsBucketFormat(config.directory(), database);
+        var marks = new FormatMarks(config.directory(), database);
         return new Store(
                 new EmbeddedAccountLog(database),
                 new EmbeddedSnapshotStore(database),
                 new EmbeddedMessageStore(database, blobs),
                 blobs,
                 new EmbeddedIndexManifests(database),
-                new EmbeddedParcelRows(database, needsBucket),
+                new EmbeddedParcelRows(database, marks),
                 new EmbeddedRetentionSettings(database),
                 new EmbeddedUidlPages(database),
                 new EmbeddedExpiryRows(database),
-                new EmbeddedLogPositions(database),
+                new EmbeddedLogPositions(database, marks),
                 EmbeddedAccountStore.in(database),
-                new EmbeddedBackup(database, needsBucket),
+                new EmbeddedBackup(database, marks),
                 recovery,
                 () -> new StoreLayout(StoreLayout.Kind.EMBEDDED, List.of()),
                 database::close);

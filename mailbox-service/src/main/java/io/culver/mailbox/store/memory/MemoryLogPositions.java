@@ -4,11 +4,13 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The positions of receivers, in memory. */
 final class MemoryLogPositions implements LogPositions {
@@ -53,5 +55,15 @@ final class MemoryLogPositions implements LogPositions {
     @Override
     public SharedPositionRows shared() {
         return shared;
+    }
+
+    @Override
+    public List<AccountId> list(Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        return rows.keySet().stream()
+                .filter(it ->
+                        it.receiver.equals(receiver) && slices.test(receiver.sliceOf(it.account)))
+                .map(Key::account)
+                .limit(limit)
+                .toList();
     }
 }

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Checkpoint objects in memory. */
-final class MemorySnapshotStore implements SnapshotStore {
+public final class MemorySnapshotStore implements SnapshotStore {
     private record Key(AccountId account, ObjectId id) {}
 
     private final Map<Key, Octets> objects = new ConcurrentHashMap<>();

@@ -4,8 +4,8 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import io.culver.storage.NeedsBucket;
 import java.util.UUID;
 
-/** The row of {@code schema_version} for which versions without buckets refuse the keyspace. */
-public final class NeedsBucketRow implements NeedsBucket {
+/** A row of {@code schema_version} for which earlier versions refuse the keyspace. */
+public final class VersionMark implements NeedsBucket {
     private static final String SELECT =
             """
             SELECT done FROM schema_version WHERE version = ?
@@ -22,16 +22,24 @@ public final class NeedsBucketRow implements NeedsBucket {
             """;
 
     private final CqlClient client;
+    private final int version;
 
-    public NeedsBucketRow(CqlClient client) {
+    private VersionMark(CqlClient client, int version) {
         this.client = client;
+        this.version = version;
+    }
+
+    public static VersionMark ofBucket(CqlClient client) {
+        return new VersionMark(client, SchemaMigrator.NEEDS_BUCKET);
+    }
+
+    public static VersionMark ofSite(CqlClient client) {
+        return new VersionMark(client, SchemaMigrator.IS_SITE);
     }
 
     @Override
     public boolean isSet() {
-        return client.row(
-                        SimpleStatement.newInstance(SELECT, SchemaMigrator.NEEDS_BUCKET)
-                                .setIdempotent(true))
+        return client.row(SimpleStatement.newInstance(SELECT, version).setIdempotent(true))
                 .isPresent();
     }
 
@@ -39,9 +47,8 @@ public final class NeedsBucketRow implements NeedsBucket {
     public void set(boolean isNeeded) {
         SimpleStatement change =
                 isNeeded
-                        ? SimpleStatement.newInstance(
-                                INSERT, SchemaMigrator.NEEDS_BUCKET, new UUID(0, 0))
-                        : SimpleStatement.newInstance(DELETE, SchemaMigrator.NEEDS_BUCKET);
+                        ? SimpleStatement.newInstance(INSERT, version, new UUID(0, 0))
+                        : SimpleStatement.newInstance(DELETE, version);
         var _ = client.conditionally(change).isApplied(); // if not, it was so already
     }
 }

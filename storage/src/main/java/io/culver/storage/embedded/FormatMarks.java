@@ -6,12 +6,12 @@ import io.culver.storage.NeedsBucket;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The number in the file {@code FORMAT} for which versions without buckets refuse the store. */
-public final class NeedsBucketFormat implements NeedsBucket {
+/** The number in the file {@code FORMAT} for which earlier versions refuse the store. */
+public final class FormatMarks implements NeedsBucket {
     private final Path directory;
     private final boolean isLatest;
 
-    public NeedsBucketFormat(Path directory, Database database) {
+    public FormatMarks(Path directory, Database database) {
         this.directory = directory;
         this.isLatest = database.hasLatestFormat();
     }
@@ -29,6 +29,22 @@ public final class NeedsBucketFormat implements NeedsBucket {
     public synchronized void set(boolean isNeeded) {
         try {
             DataDirectory.create(directory, isLatest, isNeeded);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
+        }
+    }
+
+    public boolean isSite() {
+        try {
+            return DataDirectory.isSite(directory);
+        } catch (IOException e) {
+            throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be read");
+        }
+    }
+
+    public synchronized void markAsSite() {
+        try {
+            DataDirectory.markAsSite(directory);
         } catch (IOException e) {
             throw new MailException(MailError.UNAVAILABLE, "The store's format cannot be written");
         }

@@ -1,0 +1,36 @@
+# Replace 192.0.2.0/24 with the addresses of the other site. The load balancer must pass TLS through.
+apiVersion: v1
+kind: Service
+metadata:
+  name: site
+spec:
+  type: LoadBalancer
+  # Keeps the caller's address, for the policy below.
+  externalTrafficPolicy: Local
+  # A pod that starts must hear of a promotion before it is ready.
+  publishNotReadyAddresses: true
+  selector:
+    app.kubernetes.io/component: mailbox
+  ports:
+    - name: site
+      port: 7443
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: site
+spec:
+  podSelector:
+    matchLabels:
+      app.kubernetes.io/component: mailbox
+  policyTypes: [Ingress, Egress]
+  ingress:
+    - from:
+        - ipBlock: {cidr: 192.0.2.0/24}
+      ports:
+        - port: 7443
+  egress:
+    - to:
+        - ipBlock: {cidr: 192.0.2.0/24}
+      ports:
+        - port: 7443

@@ -1,0 +1,11 @@
+# The primary's configuration, with this site's own Cassandra and load balancer.
+culver:
+  cassandra:
+    contact-points: cassandra.standby.example.org:9042
+    datacenter: datacenter1
+    replication-factor: 3
+    username: culver
+  imap:
+    proxy-protocol-from: 10.0.0.0/24
+  site:
+    history: 35d

@@ -1,0 +1,51 @@
+package io.culver.node.site;
+
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import io.culver.node.api.WrongUsage;
+
+/** Fails with {@code LIMIT} if the primary has another standby. */
+@Description(
+        name = "site add",
+        right = Right.SYSTEM,
+        needs = Release.V0_4,
+        takesLong = true,
+        text = {
+            "Adds a standby, and prints its invitation. Whoever has that can read all mail.",
+            "For the same name again, it revokes the earlier invitation and its standby. Version 0.3 refuses the store afterwards."
+        })
+public record AddSite(@Argument(label = "NAME", text = "Any name for the standby.") String name)
+        implements Operation<SiteTopic, AddSite.Invited> {
+    public AddSite {
+        if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,62}")) {
+            throw new WrongUsage("A name has up to 63 letters, digits, dots and hyphens");
+        }
+    }
+
+    /** It is shown only once. */
+    public record Invited(Secret invitation) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("add-site");
+    }
+
+    @Override
+    public AddSite.Invited run(Call<SiteTopic> on) {
+        return new Invited(on.topic().primary().add(name).text());
+    }
+
+    @Override
+    public void print(AddSite.Invited result, Output out) {
+        out.line("%s", TextForms.format(result.invitation()));
+        out.note("at the standby, run: culver site follow HOST:PORT --invitation FILE");
+    }
+}

@@ -1,0 +1,133 @@
+package io.culver.node.site;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.file.PrivateFiles;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.Release;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.WrongUsage;
+import io.culver.node.site.link.AccountRecord;
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.store.LeftOut;
+import io.culver.node.transfer.grpc.AccountPartBatches;
+import io.culver.node.transfer.move.AccountPart;
+import io.culver.node.transfer.move.AccountReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Only a standby runs it, so its caller is the operator, on this machine. */
+@Description(
+        name = "site reinit",
+        right = Right.SYSTEM,
+        needs = Release.V0_4,
+        reportsProgress = true,
+        text = {
+            "Gives up the standby's copy of accounts with their history, and copies them anew.",
+            "That copy may have mail that the primary lacks, so keep it."
+        })
+public record ReinitAccounts(
+        @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
+        @Argument(option = "--all", text = "All accounts that are left out until this command.")
+                boolean all,
+        @Argument(
+                        option = "--keep",
+                        label = "DIR",
+                        text = "First packs them into this directory; give its absolute path.")
+                Optional<String> keep,
+        @Argument(option = "--discard", text = "Keeps nothing.") boolean discard)
+        implements Operation<SiteTopic, ReinitAccounts.Progress> {
+    public ReinitAccounts {
+        if (account.isPresent() == all) {
+            throw new WrongUsage("Give either a NAME or --all");
+        }
+        if (keep.isPresent() == discard || keep.filter(it -> !it.startsWith("/")).isPresent()) {
+            throw new WrongUsage("Give either --keep with an absolute path, or --discard");
+        }
+    }
+
+    /** The progress, and the result. */
+    public record Progress(boolean done, long accounts) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("reinit-accounts");
+    }
+
+    @Override
+    public ReinitAccounts.Progress run(Call<SiteTopic> on) {
+        return run(on, _ -> {});
+    }
+
+    @Override
+    public ReinitAccounts.Progress run(
+            Call<SiteTopic> on, Consumer<ReinitAccounts.Progress> progress) {
+        long count = 0;
+        for (LeftOut it : on.topic().standby().toDiscard(account)) {
+            var before = new Progress(false, count++);
+            keep.ifPresent(directory ->
+                    pack(
+                            on.topic(),
+                            it.key().id(),
+                            Path.of(directory),
+                            () -> progress.accept(before)));
+            on.topic().standby().discard(it);
+            progress.accept(before);
+        }
+        return new Progress(true, count);
+    }
+
+    private static void pack(SiteTopic topic, AccountId id, Path directory, Runnable step) {
+        StandbyNode node = topic.node();
+        Optional<AccountRecord> record = node.records().record(id);
+        if (record.isEmpty()) {
+            return; // its first copy is not complete
+        }
+        DirectoryEntry entry = record.get().entry();
+        var reader = new AccountReader(node.owners(), node.store(), node.core().accounts());
+        String name =
+                "%s-%s-%d.culver"
+                        .formatted(
+                                entry.login().value().replaceAll("[^A-Za-z0-9@._-]", "_"),
+                                id.toString().substring(0, 8),
+                                node.now().toEpochMilli());
+        Consumer<Consumer<AccountPart>> parts =
+                record.get().deleted().isPresent()
+                        ? out ->
+                                reader.readState(
+                                        entry, node.owners().wholeState(id).readAny().state(), out)
+                        : out -> reader.readToTheEnd(entry, ModSeq.ZERO, Set.of(), out);
+        try {
+            AccountPartBatches.pack(
+                    PrivateFiles.createDirectories(directory).resolve(name),
+                    _ -> step.run(),
+                    parts);
+        } catch (IOException | UncheckedIOException e) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The service cannot write to %s: %s".formatted(directory, e.getMessage()));
+        }
+    }
+
+    @Override
+    public void print(ReinitAccounts.Progress result, Output out) {
+        if (result.done()) {
+            out.line("%d accounts are copied anew", result.accounts());
+        } else {
+            out.progress(result.accounts() + " accounts so far");
+        }
+    }
+}

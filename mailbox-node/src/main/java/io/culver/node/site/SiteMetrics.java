@@ -1,0 +1,50 @@
+package io.culver.node.site;
+
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.store.Completeness;
+import io.culver.node.site.store.Site;
+import io.culver.node.site.store.SiteRows;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** The metrics of either site. The lag keeps growing while the store cannot be read. */
+final class SiteMetrics {
+    private final StandbyNode node;
+    private volatile Optional<Instant> complete = Optional.empty();
+    private volatile long leftOut;
+
+    SiteMetrics(StandbyNode node) {
+        this.node = node;
+        MeterRegistry meters = node.core().node().meters();
+        Gauge.builder(
+                        "culver_site_lag_seconds",
+                        () ->
+                                complete.map(it ->
+                                                Duration.between(it, node.now()).toMillis()
+                                                        / 1000.0)
+                                        .orElse(0.0))
+                .register(meters);
+        Gauge.builder("culver_site_accounts_left_out", () -> leftOut).register(meters);
+        Gauge.builder("culver_site_primary", () -> node.here().site().known().serves() ? 1 : 0)
+                .register(meters);
+        meters.counter("culver_site_differences_total");
+    }
+
+    /** Until the first copy is complete, the lag counts from its beginning. */
+    void update(Site site) {
+        if (site.role().isStandby()) {
+            Completeness own = node.rows().completeness();
+            complete = Optional.of(own.time().or(() -> complete).orElseGet(node::now));
+            leftOut = own.leftOut();
+        } else {
+            Optional<SiteRows.Heard> heard = site.standby().map(_ -> node.rows().heard());
+            complete =
+                    heard.flatMap(SiteRows.Heard::complete)
+                            .or(() -> site.standby().map(Site.Standby::added));
+            leftOut = heard.map(SiteRows.Heard::leftOut).orElse(0L);
+        }
+    }
+}

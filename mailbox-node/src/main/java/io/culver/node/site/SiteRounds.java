@@ -1,0 +1,217 @@
+package io.culver.node.site;
+
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.LifeLimits;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.standby.Comparison;
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.standby.StandbyPass;
+import io.culver.node.site.store.Site;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.WalkListener;
+import io.culver.node.walk.WalkPosition;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The background work of either site. Without a second site, it only reads the role. */
+final class SiteRounds {
+    private static final Logger log = LoggerFactory.getLogger(SiteRounds.class);
+
+    private final StandbyNode node;
+    private final SiteMetrics metrics;
+    private final AllAccounts all;
+    private final AccountJob skip;
+    private final AtomicBoolean isStarted = new AtomicBoolean();
+    private volatile int backlog;
+
+    /** Why the latest pass of this node has failed. A full disk cannot store that. */
+    private volatile Optional<String> trouble = Optional.empty();
+
+    SiteRounds(StandbyNode node, AllAccounts all) {
+        this.node = node;
+        this.all = all;
+        metrics = new SiteMetrics(node);
+        skip =
+                all.jobs()
+                        .offer(
+                                new AccountJob(
+                                        "skip-numbers",
+                                        AccountJob.Kind.STORE,
+                                        LifeLimits.ACCOUNTS_AT_ONCE / 2,
+                                        (order, out) -> {
+                                            if (!node.here().numbers().tryToSkip(order.account())) {
+                                                out.accept(News.noted("damaged"));
+                                            }
+                                        }));
+    }
+
+    Optional<String> trouble() {
+        return trouble;
+    }
+
+    Round role() {
+        return Round.every(
+                        SiteLimits.BETWEEN_READS,
+                        "site",
+                        _ -> {
+                            Site site = node.here().site().current();
+                            startIfNeeded(site);
+                            metrics.update(site);
+                        })
+                .urgent();
+    }
+
+    /** A standby has no users whose commands could go first. */
+    void startIfNeeded(Site site) {
+        if (site.installation().isPresent() && !isStarted.getAndSet(true)) {
+            Duration pause = node.config().pause();
+            List.of(
+                            Round.every(pause, "site-pass", this::pass).urgent(),
+                            Round.every(pause, "site-comparison", this::compare).urgent(),
+                            Round.every(SiteLimits.RECEIVERS, "site-receivers", this::moveReceivers)
+                                    .urgent(),
+                            Round.every(SiteLimits.BETWEEN_READS, "site-fence", this::fence)
+                                    .urgent(),
+                            Round.every(Duration.ofMinutes(1), "site-numbers", this::skipAll))
+                    .forEach(node.core().node().rounds()::start);
+        }
+    }
+
+    private boolean follows() {
+        return node.here().site().known().role() == SiteRole.STANDBY;
+    }
+
+    private Set<Integer> parts(Pass pass) {
+        return follows()
+                ? DirectorySlice.ALL.stream()
+                        .limit(SiteLimits.PARTS)
+                        .filter(pass.share().slices())
+                        .map(DirectorySlice::index)
+                        .collect(Collectors.toSet())
+                : Set.of();
+    }
+
+    private void pass(Pass pass) {
+        Set<Integer> parts = parts(pass);
+        long begun = System.nanoTime();
+        if (parts.isEmpty()) {
+            return;
+        }
+        try {
+            new StandbyPass(node, parts).run(it -> backlog = it);
+            trouble = Optional.empty();
+        } catch (RuntimeException failure) {
+            if (follows()) {
+                trouble = Optional.ofNullable(failure.getMessage());
+                throw failure;
+            }
+        }
+        metrics.update(node.here().site().known());
+        pass.nextAfter(node.config().pause().minusNanos(System.nanoTime() - begun));
+    }
+
+    private void compare(Pass pass) {
+        Set<Integer> parts = parts(pass);
+        if (!parts.isEmpty()
+                && trouble.isEmpty()
+                && backlog < SiteLimits.BACKLOG
+                && new Comparison(node).step(parts)) {
+            pass.nextAfter(Duration.ZERO);
+        }
+    }
+
+    private void moveReceivers(Pass pass) {
+        if (follows() && trouble.isEmpty()) {
+            new Comparison(node).moveReceivers(pass.share().slices());
+        }
+    }
+
+    /** Goes on after a success, as the former primary may be restored from a backup. */
+    private void fence(Pass pass) {
+        Site site = node.here().site().known();
+        if (site.serves()
+                && site.wasForced()
+                && site.promotion()
+                        .orElseThrow()
+                        .time()
+                        .plus(node.config().history())
+                        .isAfter(node.now())
+                && pass.leads()) {
+            try {
+                var _ = node.primary().steer(Primary.Action.FENCE, Integer.toString(site.term()));
+            } catch (LinkFailure | MailException away) {
+                log.atDebug().setCause(away).log("Former primary does not answer");
+            }
+        }
+    }
+
+    /**
+     * Reaches the accounts that nobody uses. A promotion may have come between the rows of one
+     * change of a domain, so these are counted again.
+     */
+    private void skipAll(Pass pass) {
+        Site site = node.here().site().known();
+        if (!site.skipsNumbers() || !pass.leads()) {
+            return;
+        }
+        var damaged = new AtomicLong();
+        all.directory()
+                .forEachDeletion(it -> {
+                    pass.giveWay();
+                    damaged.addAndGet(
+                            node.here().numbers().tryToSkip(it.entry().account()) ? 0 : 1);
+                });
+        all.walk(
+                skip,
+                "",
+                WalkPosition.START,
+                new WalkListener() {
+                    @Override
+                    public void news(LoginName account, News news) {
+                        damaged.addAndGet(news.note().isPresent() ? 1 : 0);
+                    }
+
+                    @Override
+                    public void ended(LoginName account, News totals, WalkPosition position) {
+                        pass.giveWay();
+                    }
+                });
+        HostedDomains domains = node.core().domains();
+        if (!domains.names("", 1).isEmpty()) {
+            var _ = domains.recount(Optional.empty(), pass::giveWay);
+        }
+        if (damaged.get() > 0) {
+            pass.nextAfter(Duration.ofDays(1));
+            return;
+        }
+        Site.Promotion done = site.promotion().orElseThrow();
+        var _ =
+                node.here()
+                        .site()
+                        .update(it ->
+                                it.serves() && it.promotion().equals(site.promotion())
+                                        ? it.with(
+                                                new Site.Promotion(
+                                                        done.time(),
+                                                        done.complete(),
+                                                        Site.Numbers.SKIPPED))
+                                        : it);
+    }
+}

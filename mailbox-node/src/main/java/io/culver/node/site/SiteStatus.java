@@ -1,0 +1,138 @@
+package io.culver.node.site;
+
+import io.culver.node.api.Output;
+import io.culver.node.api.TextForms;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.store.Completeness;
+import io.culver.node.site.store.LeftOut;
+import io.culver.node.site.store.Site;
+import io.culver.node.site.store.SiteRows;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A site as it sees itself and the other one.
+ *
+ * @param standby its name, at the site that has invited it
+ * @param primary its address, at a standby
+ * @param complete the standby has every change that was acknowledged before this time, but for the
+ *     exceptions
+ * @param leftOut the number of exceptions
+ * @param exceptions the first thousand; only a standby, or a site that was one, knows them
+ * @param percentCompared present while the time waits for a comparison of everything
+ * @param trouble why the latest pass has failed
+ */
+public record SiteStatus(
+        SiteRole role,
+        int term,
+        Optional<String> standby,
+        Optional<String> primary,
+        Optional<Instant> complete,
+        Optional<Long> lagSeconds,
+        long leftOut,
+        List<Excepted> exceptions,
+        Optional<Integer> percentCompared,
+        Optional<String> trouble,
+        Optional<Promoted> promoted) {
+    private static final int NAMED = 1_000;
+    private static final int ALARM_SECONDS = 300;
+
+    /** An account or a record with a time of its own, or without any. */
+    public record Excepted(String name, String reason, Optional<Instant> complete) {}
+
+    /** The latest promotion, with the time of completeness then. */
+    public record Promoted(Instant time, boolean forced, Optional<Instant> complete) {}
+
+    /** Reads the exceptions after the time, so that none is missing. */
+    static SiteStatus of(SiteTopic topic) {
+        StandbyNode node = topic.node();
+        Site site = node.here().site().current();
+        Optional<Completeness> own =
+                Optional.of(site)
+                        .filter(it -> it.role().isStandby())
+                        .map(_ -> node.rows().completeness());
+        Optional<SiteRows.Heard> heard = site.standby().map(_ -> node.rows().heard());
+        List<LeftOut> named =
+                own.isPresent() || (site.wasForced() && heard.isEmpty())
+                        ? node.rows().allLeftOut().toList()
+                        : List.of();
+        Optional<Instant> complete =
+                own.flatMap(Completeness::time).or(() -> heard.flatMap(SiteRows.Heard::complete));
+        return new SiteStatus(
+                site.role(),
+                site.term(),
+                site.standby().map(Site.Standby::name),
+                own.flatMap(_ -> node.rows().link()).map(SiteNetwork.Link::address),
+                complete,
+                complete.map(it -> Duration.between(it, node.now()).toSeconds()),
+                heard.map(SiteRows.Heard::leftOut).orElse((long) named.size()),
+                named.stream()
+                        .sorted(Comparator.comparing(LeftOut::name))
+                        .limit(NAMED)
+                        .map(it -> new Excepted(it.name(), it.reason(), it.complete()))
+                        .toList(),
+                own.filter(it -> !it.isCompared()).map(Completeness::percentCompared),
+                own.filter(_ -> site.role() == SiteRole.STANDBY)
+                        .flatMap(it -> topic.trouble().or(it::trouble)),
+                site.promotion()
+                        .map(it -> new Promoted(it.time(), site.wasForced(), it.complete())));
+    }
+
+    /** Whether the standby would raise no alarm. */
+    public boolean isFollowed() {
+        return leftOut == 0 && lagSeconds.filter(it -> it < ALARM_SECONDS).isPresent();
+    }
+
+    void print(Output out) {
+        out.line("role: %s", TextForms.format(role));
+        out.line("term: %d", term);
+        promoted.ifPresent(it ->
+                out.line(
+                        "promoted at %s%s",
+                        seconds(it.time),
+                        it.forced
+                                ? " by force; it had " + what(it.complete)
+                                : "; nothing was lost"));
+        primary.ifPresent(it -> out.line("primary: %s", it));
+        if (primary.isEmpty()) {
+            out.line("standby: %s", standby.orElse("none"));
+        }
+        if (primary.isPresent() || standby.isPresent()) {
+            out.line(
+                    "the standby has %s%s",
+                    what(complete), lagSeconds.map(" (%d s ago)"::formatted).orElse(""));
+        }
+        if (leftOut > 0) {
+            out.line(
+                    "except in %d accounts or records%s",
+                    leftOut,
+                    exceptions.isEmpty() ? ", which 'culver site status' names there" : ":");
+        }
+        exceptions.forEach(it ->
+                out.line(
+                        "  %s (%s): %s",
+                        it.name,
+                        it.complete
+                                .map(time -> "complete before " + seconds(time))
+                                .orElse("never complete"),
+                        it.reason));
+        percentCompared.ifPresent(
+                it -> out.line("comparing everything with the primary: %d %%", it));
+        trouble.ifPresent(it -> out.line("the latest pass has failed: %s", it));
+    }
+
+    private static String what(Optional<Instant> complete) {
+        return complete.map(it -> "every change acknowledged before " + seconds(it))
+                .orElse("no complete copy");
+    }
+
+    private static Instant seconds(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS);
+    }
+}

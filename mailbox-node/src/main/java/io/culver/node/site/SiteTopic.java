@@ -1,0 +1,211 @@
+package io.culver.node.site;
+
+import io.culver.accounts.AccountService;
+import io.culver.mailbox.MailParts;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.Store;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.login.SessionEndReason;
+import io.culver.model.login.SessionFilter;
+import io.culver.node.api.Commands;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.Topic;
+import io.culver.node.event.EventTopic;
+import io.culver.node.past.PastTopic;
+import io.culver.node.site.grpc.RoleCheck;
+import io.culver.node.site.grpc.SitesGrpcService;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.SiteConfig;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.primary.PrimaryCommands;
+import io.culver.node.site.primary.ServedPrimary;
+import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.standby.SiteParts;
+import io.culver.node.site.standby.StandbyCommands;
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.store.Site;
+import io.culver.node.site.store.SiteRecords;
+import io.culver.node.site.store.SiteStore;
+import io.culver.node.task.TaskTopic;
+import io.culver.node.transfer.TransferTopic;
+import io.grpc.ServerInterceptor;
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** This site and the other one. */
+public final class SiteTopic implements Topic {
+    public static final Commands<SiteTopic> COMMANDS =
+            new Commands<>(
+                    List.of(
+                            AddSite.class,
+                            RemoveSite.class,
+                            FollowSite.class,
+                            ShowSite.class,
+                            PauseSite.class,
+                            ResumeSite.class,
+                            DemoteSite.class,
+                            PromoteSite.class,
+                            RescueSite.class,
+                            ReinitAccounts.class,
+                            RestoreSite.class,
+                            EraseAccount.class),
+                    Map.of("site", "Sets up a standby, and switches between the two sites."));
+
+    /** What a site that is not the primary does, besides what only reads. */
+    private static final Pattern LOCAL =
+            Pattern.compile(
+                    "(site|objects|search|dialogue|task|file|cluster|limit) .*|export|account (pack|verify)");
+
+    /** What the commands need of other topics. */
+    public record Neighbours(
+            EventTopic events, TaskTopic tasks, TransferTopic transfers, PastTopic past) {}
+
+    private final MailboxService core;
+    private final StandbyNode node;
+    private final Neighbours others;
+    private final ServedPrimary served;
+    private final PrimaryCommands primary;
+    private final SiteRounds rounds;
+
+    public SiteTopic(MailboxService core, SiteStore here, SiteConfig config, Neighbours others) {
+        this.others = others;
+        this.core = core;
+        Pause pause = core.node().threads()::pause;
+        Store store = core.mail().store();
+        var records =
+                new SiteRecords(
+                        here,
+                        core.mail().owners(),
+                        () ->
+                                Stream.concat(
+                                                Stream.of(LogPositions.Receiver.SPAM_FILTER),
+                                                others.events().feeds().withOwnRows())
+                                        .toList());
+        node = new StandbyNode(partsOf(core), records, config, pause);
+        primary = new PrimaryCommands(here, config.network(), core.node(), pause);
+        served =
+                new ServedPrimary(
+                        records,
+                        new ShippedContents(store.messages(), store.blobs()),
+                        primary,
+                        core.copy(),
+                        new Semaphore(SiteLimits.SNAPSHOTS, true),
+                        core.node().clock(),
+                        "");
+        rounds = new SiteRounds(node, others.transfers().all());
+        core.copy().holdWhile(() -> !here.site().known().serves());
+        here.site()
+                .onNewRole(site -> {
+                    core.mail().owners().evictAll();
+                    if (!site.serves()) {
+                        core.watches()
+                                .sessions()
+                                .end(new SessionFilter.All(), SessionEndReason.OPERATOR);
+                    }
+                });
+    }
+
+    static SiteParts partsOf(MailboxService core) {
+        MailParts mail = core.mail();
+        AccountService accounts = core.accounts();
+        return new SiteParts(
+                core.node(),
+                mail.store(),
+                accounts.store(),
+                accounts.accounts(),
+                accounts.domains(),
+                mail.appends(),
+                mail.lives(),
+                core.removal(),
+                mail.indexCopies(),
+                mail.notices(),
+                core.copy(),
+                core.secrets());
+    }
+
+    /** Refuses an operation that only a primary runs. */
+    public void check(OperationType type) {
+        Site site = node.here().site().known();
+        if (!site.serves()
+                && !type.description().reads()
+                && !LOCAL.matcher(type.name()).matches()) {
+            var _ = site.require("run '" + type.name() + "' at the primary");
+        }
+    }
+
+    public ServerInterceptor roleCheck() {
+        return new RoleCheck(node.here().site());
+    }
+
+    /** The only service of the port for the standby. */
+    public ServerServiceDefinition portService() {
+        return core.serving(SitesGrpcService.of(served::as, node.core().node().streaming()));
+    }
+
+    public SiteNetwork.PortKey portKey() {
+        return node.rows().portKey(node.config().network());
+    }
+
+    /** To be called once the port listens, and before the node serves users. */
+    public void awaitStandby() {
+        if (node.here().site().known().standby().flatMap(Site.Standby::token).isPresent()
+                && node.core().copy().since().isEmpty()) {
+            primary.awaitStandby();
+        }
+    }
+
+    StandbyNode node() {
+        return node;
+    }
+
+    Neighbours others() {
+        return others;
+    }
+
+    PrimaryCommands primary() {
+        return primary;
+    }
+
+    StandbyCommands standby() {
+        return new StandbyCommands(node);
+    }
+
+    Optional<String> trouble() {
+        return rounds.trouble();
+    }
+
+    /** Runs a command that calls the other site. */
+    static <T> T calling(Supplier<T> command) {
+        try {
+            return command.get();
+        } catch (LinkFailure failure) {
+            throw new MailException(MailError.CANNOT, String.valueOf(failure.getMessage()));
+        }
+    }
+
+    @Override
+    public void start() {
+        node.here().site().onNewRole(rounds::startIfNeeded);
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(rounds.role());
+    }
+
+    @Override
+    public void close() {
+        node.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.culver.node.site.link;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.StoredLogins;
+import io.culver.mailbox.store.ExpirySetting;
+import io.culver.mailbox.store.RetentionSetting;
+import io.culver.mailbox.store.UidlPages;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What an account has besides its log.
+ *
+ * @param credentials sealed as they are stored
+ * @param logins without its version, which each site has for itself
+ */
+public record AccountRecord(
+        DirectoryEntry entry,
+        Optional<Instant> deleted,
+        List<StoredCredential> credentials,
+        Optional<StoredLogins> logins,
+        Optional<RetentionSetting> retention,
+        ExpirySetting expiry,
+        List<UidlPages.Page> uidls) {
+    public static final UUID NO_VERSION = new UUID(0, 0);
+
+    public AccountRecord {
+        logins = logins.map(it -> new StoredLogins(NO_VERSION, it.last(), it.logins()));
+    }
+}

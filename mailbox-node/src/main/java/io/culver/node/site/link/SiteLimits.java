@@ -1,0 +1,64 @@
+package io.culver.node.site.link;
+
+import java.time.Duration;
+
+/** The bounds and times of a pair of sites. */
+public final class SiteLimits {
+    /** The parts in which the nodes of a standby divide their work. It is stored. */
+    public static final int PARTS = 32;
+
+    /** How often a node reads the role, and a promoted site calls the former primary. */
+    public static final Duration BETWEEN_READS = Duration.ofSeconds(5);
+
+    /** A change reads the role itself if it is older than this. */
+    public static final Duration ROLE_KEPT = Duration.ofSeconds(10);
+
+    /**
+     * How long a primary that starts waits to hear from its standby, which may have been promoted.
+     */
+    public static final Duration START_WAIT = Duration.ofSeconds(15);
+
+    /** Changes that one node takes on in a pass: about 60 MB of heap. */
+    public static final int CHANGES = 200_000;
+
+    /** Above this many changes in a pass, the comparison adds no more. */
+    public static final int BACKLOG = 10_000;
+
+    /** Keys or contents in one call. */
+    public static final int PER_CALL = 1_000;
+
+    /** Accounts that a node works on at the same time. Most wait for the link. */
+    public static final int AT_ONCE = 64;
+
+    /** States that a primary has in memory for copies. */
+    public static final int SNAPSHOTS = 4;
+
+    /** After this time, a pass leaves the rest of an account to the next ones. */
+    public static final Duration TURN = Duration.ofSeconds(10);
+
+    /** Exceptions in one part. With more, its time of completeness stands still. */
+    public static final int LEFT_OUT = 1_000;
+
+    /** Missing contents of an account beyond which its log is not followed. */
+    public static final int MISSING = 100;
+
+    /** Passes in a row whose confirmation may still arrive. */
+    public static final int UNCONFIRMED = 8;
+
+    /** By how much the clocks of the sites may differ. */
+    public static final Duration CLOCKS = Duration.ofMinutes(30);
+
+    /** The lag up to which a planned switch may begin, and how long its last pass may take. */
+    public static final Duration SWITCH_LAG = Duration.ofMinutes(1);
+
+    /** How long a promoted site keeps the history that it had as a standby. */
+    public static final Duration HISTORY_AFTER_PROMOTION = Duration.ofDays(7);
+
+    /** How often a standby moves the positions of receivers up to those of its primary. */
+    public static final Duration RECEIVERS = Duration.ofMinutes(5);
+
+    /** Attempts at a change that others overtake. */
+    public static final int ATTEMPTS = 10;
+
+    private SiteLimits() {}
+}

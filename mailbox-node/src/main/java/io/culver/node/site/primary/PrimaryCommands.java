@@ -1,0 +1,194 @@
+package io.culver.node.site.primary;
+
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Pause;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.backup.Renewals;
+import io.culver.node.site.link.Invitation;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.link.Together;
+import io.culver.node.site.store.Site;
+import io.culver.node.site.store.SiteRows;
+import io.culver.node.site.store.SiteStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What an operator does at a primary. Each command can be repeated after a failure. */
+public record PrimaryCommands(
+        SiteStore here, SiteNetwork network, NodeEnvironment node, Pause pause) {
+    /** A new invitation for the same name replaces the standby. */
+    public Invitation add(String name) {
+        if (!network.hasPort()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "This node has no port for a standby: start it with --site-port, or set culver.site.port");
+        }
+        String secret = Invitation.newPart(node.random());
+        String installation = Invitation.newPart(node.random());
+        var standby =
+                new Site.Standby(
+                        name, node.clock().instant(), Invitation.hash(secret), Optional.empty());
+        requireRoom(here.site().current(), name);
+        here.plain().positions().markAsSite();
+        here.names().beginRecording();
+        Site site =
+                here.site()
+                        .update(it -> {
+                            requireRoom(it, name);
+                            return it.withStandby(Optional.of(standby))
+                                    .in(
+                                            Optional.of(it.installation().orElse(installation)),
+                                            it.term());
+                        });
+        here.site().awaitNotice(pause);
+        var _ = here.rows().hear(_ -> SiteRows.Heard.NEVER);
+        return new Invitation(
+                site.installation().orElseThrow(),
+                here.rows().portKey(network).fingerprint(),
+                secret);
+    }
+
+    private static void requireRoom(Site site, String name) {
+        Optional<Site.Standby> other =
+                site.require("only a primary can have a standby", SiteRole.PRIMARY)
+                        .standby()
+                        .filter(it -> !it.name().equals(name));
+        if (other.isPresent()) {
+            throw new MailException(
+                    MailError.LIMIT,
+                    "A primary can have one standby, and this one has " + other.get().name());
+        }
+    }
+
+    public void remove(String name) {
+        var _ =
+                here.site()
+                        .update(it -> {
+                            if (it.require(
+                                            "only a primary can remove its standby",
+                                            SiteRole.PRIMARY)
+                                    .standby()
+                                    .filter(standby -> standby.name().equals(name))
+                                    .isEmpty()) {
+                                throw new MailException(
+                                        MailError.NO_SUCH_TARGET,
+                                        "No standby has the name " + name);
+                            }
+                            return it.withStandby(Optional.empty());
+                        });
+        here.site().awaitNotice(pause);
+    }
+
+    /**
+     * Returns once no log can change any more.
+     *
+     * @param requireIdle fails while the site has work that is not shipped
+     */
+    public void demote(Runnable requireIdle) {
+        if (here.site().current().serves()) {
+            requireFollowed();
+            requireIdle.run();
+        }
+        Optional<String> wanted = Optional.of(Long.toHexString(node.random().nextLong()));
+        Site begun =
+                here.site()
+                        .update(it ->
+                                it.serves()
+                                        ? it.with(SiteRole.DEMOTING, wanted)
+                                        : it.require(
+                                                "only a primary can be demoted",
+                                                SiteRole.DEMOTING,
+                                                SiteRole.DEMOTED));
+        if (begun.role() == SiteRole.DEMOTED) {
+            return;
+        }
+        settle();
+        var _ =
+                here.site()
+                        .update(it -> {
+                            if (!it.demotion().equals(begun.demotion())) {
+                                throw new MailException(
+                                        MailError.CANNOT, "The demotion was cancelled");
+                            }
+                            return it.role() == SiteRole.DEMOTING ? it.with(SiteRole.DEMOTED) : it;
+                        });
+    }
+
+    /** Returns once no log can change, at a site that has stopped serving. */
+    void settle() {
+        here.site().awaitNotice(pause);
+        try (AccountOwners owners =
+                Renewals.owners(
+                        here.plain(), node.threads().calls(), node.clock(), node.random())) {
+            Together.forEach(
+                    here.changes().list(_ -> true, Integer.MAX_VALUE), it -> fence(it, owners));
+        }
+    }
+
+    /** A node may be paused between its position and its commit. */
+    private void fence(AccountId account, AccountOwners owners) {
+        here.changes()
+                .lastBase(account)
+                .flatMap(base ->
+                        here.plain()
+                                .accountLog()
+                                .head(account)
+                                .filter(it -> it.isOpen() && !it.seq().isAfter(base)))
+                .ifPresent(owners.shipped(account)::fence);
+    }
+
+    private void requireFollowed() {
+        if (here.site().known().standby().isEmpty()) {
+            throw new MailException(
+                    MailError.CANNOT, "This site has no standby that could take over");
+        }
+        SiteRows.Heard heard = here.rows().heard();
+        if (heard.complete()
+                .filter(it -> it.plus(SiteLimits.SWITCH_LAG).isAfter(node.clock().instant()))
+                .isEmpty()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The standby is more than a minute behind: see 'culver site status' there");
+        }
+        if (heard.leftOut() > 0) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The standby leaves out %d accounts or records: 'culver site status' there names them"
+                            .formatted(heard.leftOut()));
+        }
+    }
+
+    public void cancelDemotion() {
+        var _ =
+                here.site()
+                        .update(it ->
+                                it.require(
+                                                "a demotion can be cancelled only until the standby is promoted",
+                                                SiteRole.PRIMARY,
+                                                SiteRole.DEMOTING,
+                                                SiteRole.DEMOTED)
+                                        .with(SiteRole.PRIMARY, Optional.empty()));
+    }
+
+    /**
+     * Waits for a while until the standby has called, as it may have been promoted while this site
+     * was down.
+     */
+    public void awaitStandby() {
+        Duration step = Duration.ofMillis(100);
+        Instant before = here.rows().heard().time();
+        for (Duration left = SiteLimits.START_WAIT;
+                left.isPositive()
+                        && here.site().current().serves()
+                        && here.rows().heard().time().equals(before);
+                left = left.minus(step)) {
+            pause.forAbout(step);
+        }
+    }
+}

@@ -1,0 +1,321 @@
+package io.culver.node.site.primary;
+
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.owner.AccountSnapshot;
+import io.culver.mailbox.owner.ShippedLog;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.EntryId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.site.link.AccountRecord;
+import io.culver.node.site.link.Invitation;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.link.Together;
+import io.culver.node.site.link.Unsent;
+import io.culver.node.site.store.KnownSite;
+import io.culver.node.site.store.Site;
+import io.culver.node.site.store.SiteRecords;
+import io.culver.node.site.store.SiteRows;
+import io.culver.node.site.store.SiteStore;
+import io.culver.node.transfer.move.AccountPart;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+
+/**
+ * Answers one caller of the port. A call of the standby writes no mail.
+ *
+ * @param contents also reads what is in a bucket
+ */
+public record ServedPrimary(
+        SiteRecords records,
+        ShippedContents contents,
+        PrimaryCommands commands,
+        StoreCopy copy,
+        Semaphore snapshots,
+        Clock clock,
+        String token)
+        implements Primary {
+    public ServedPrimary as(String other) {
+        return new ServedPrimary(records, contents, commands, copy, snapshots, clock, other);
+    }
+
+    private SiteStore here() {
+        return records.here();
+    }
+
+    private boolean isStandbyOf(Site site) {
+        return site.standby()
+                .flatMap(Site.Standby::token)
+                .filter(it -> Secret.of(it).equals(Secret.of(Invitation.hash(token))))
+                .isPresent();
+    }
+
+    private Site checked(Site site) {
+        if (!isStandbyOf(site)) {
+            throw new LinkFailure(
+                    "The other site does not have this standby: it was removed or invited anew");
+        }
+        requireOriginal();
+        return site;
+    }
+
+    private Site checked() {
+        Site recent = here().site().recent();
+        return checked(isStandbyOf(recent) ? recent : here().site().current());
+    }
+
+    private void requireOriginal() {
+        if (copy.since().isPresent()) {
+            throw new LinkFailure(
+                    "The other site was restored from a backup, and waits for 'culver cluster adopt'");
+        }
+    }
+
+    @Override
+    public Primary.State steer(Primary.Action action, String argument) {
+        KnownSite site = here().site();
+        // Checked first, as even a refused update makes this node doubt the role.
+        var _ = action == Primary.Action.JOIN ? joined(site.current(), argument) : checked();
+        return state(
+                switch (action) {
+                    case STATE -> checked(site.current());
+                    case JOIN -> site.update(it -> joined(it, argument));
+                    case HAND_OVER -> site.update(it -> handedOver(checked(it), argument));
+                    case FENCE ->
+                            site.update(it -> fenced(checked(it), Integer.parseInt(argument)));
+                    case SETTLE -> {
+                        Site fenced = requireFenced(site.current());
+                        commands.settle();
+                        yield fenced;
+                    }
+                    case RESCUED ->
+                            site.update(it -> requireFenced(checked(it)).with(SiteRole.RESCUED));
+                });
+    }
+
+    private Site joined(Site site, String secret) {
+        Site.Standby invited =
+                site.standby()
+                        .filter(it ->
+                                Secret.of(it.invitation())
+                                        .equals(Secret.of(Invitation.hash(secret))))
+                        .orElseThrow(() ->
+                                new LinkFailure(
+                                        "The invitation was revoked or replaced: run 'culver site add' at the primary again"));
+        requireOriginal();
+        if (invited.token().isPresent() && !isStandbyOf(site)) {
+            throw new LinkFailure("The invitation was used by another standby");
+        }
+        return site.withStandby(
+                Optional.of(
+                        new Site.Standby(
+                                invited.name(),
+                                invited.added(),
+                                invited.invitation(),
+                                Optional.of(Invitation.hash(token)))));
+    }
+
+    private static Site handedOver(Site site, String demotion) {
+        if (!Set.of(SiteRole.DEMOTED, SiteRole.HANDED_OVER).contains(site.role())
+                || !site.demotion().equals(Optional.of(demotion))) {
+            throw new MailException(MailError.CANNOT, "The demotion of the primary was cancelled");
+        }
+        return site.with(SiteRole.HANDED_OVER);
+    }
+
+    private static Site fenced(Site site, int term) {
+        return term > site.term()
+                ? site.with(SiteRole.FENCED, Optional.empty()).in(site.installation(), term)
+                : site;
+    }
+
+    private static Site requireFenced(Site site) {
+        return site.require("only a fenced site can be rescued", SiteRole.FENCED, SiteRole.RESCUED);
+    }
+
+    private Primary.State state(Site site) {
+        return new Primary.State(
+                site.role(),
+                site.term(),
+                site.demotion(),
+                clock.instant(),
+                Release.latest().number(),
+                here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]));
+    }
+
+    @Override
+    public Primary.Changes changes(Set<Integer> parts) {
+        Primary.State state = state(checked(here().site().current()));
+        List<AccountId> listed = here().changes().list(parts::contains, SiteLimits.CHANGES);
+        List<Primary.Pending> pending =
+                Together.map(listed, here().changes()::find).stream()
+                        .flatMap(Optional::stream)
+                        .toList();
+        // Read last: if another caller has confirmed something meanwhile, this one learns of it.
+        return new Primary.Changes(
+                state, here().rows().heard().passes(), pending, listed.size() < SiteLimits.CHANGES);
+    }
+
+    @Override
+    public void confirm(Primary.Confirmation pass) {
+        var _ = checked();
+        Instant now = clock.instant();
+        List<String> stored =
+                here().rows()
+                        .hear(heard -> {
+                            List<String> passes = new ArrayList<>(heard.passes());
+                            pass.seen()
+                                    .forEach((part, seen) ->
+                                            passes.set(
+                                                    part,
+                                                    passes.get(part).equals(seen)
+                                                            ? pass.pass()
+                                                            : passes.get(part)));
+                            return new SiteRows.Heard(
+                                    passes, now, pass.lag().map(now::minus), pass.leftOut());
+                        })
+                        .passes();
+        Together.forEach(
+                pass.stored().stream()
+                        .filter(it -> stored.get(it.key().part()).equals(pass.pass()))
+                        .toList(),
+                here().changes()::confirm);
+    }
+
+    /**
+     * Reads the record before the head. A deletion closes the log first, so a record that it has
+     * begun to erase is never sent.
+     */
+    @Override
+    public Primary.Account account(AccountId account, Optional<EntryId> known, boolean withRecord) {
+        Site site = checked();
+        var _ = here().numbers().tryToSkip(account);
+        Optional<AccountRecord> read = withRecord ? records.record(account) : Optional.empty();
+        Optional<Head> first = here().guarded().accountLog().head(account);
+        Optional<ShippedLog.Page> page =
+                first.flatMap(
+                        head -> known.map(it -> records.owners().shipped(account).after(head, it)));
+        Optional<Head> head = page.map(ShippedLog.Page::head).or(() -> first);
+        boolean isDeleted = SiteRecords.standing(head) == Primary.Standing.DELETED;
+        Optional<AccountRecord> record =
+                read.filter(it -> head.isPresent() && it.deleted().isPresent() == isDeleted);
+        return new Primary.Account(
+                withRecord && record.isEmpty() && !isDeleted
+                        ? Primary.Standing.ARRIVING
+                        : SiteRecords.standing(head),
+                head.map(it -> new EntryId(it.seq(), it.predecessor(account))),
+                page.map(ShippedLog.Page::relation).orElse(ShippedLog.Relation.CONTINUES),
+                page.map(it -> fitting(it.entries())).orElse(List.of()),
+                record,
+                isDeleted ? Unsent.NOTHING : records.unsent(account),
+                site.role().isFenced()
+                        && head.filter(it ->
+                                        here().rows()
+                                                .isRescued(
+                                                        account,
+                                                        new SiteRows.Mark(
+                                                                site.term(), it.seq().value())))
+                                .isPresent());
+    }
+
+    private static List<Octets> fitting(List<Octets> entries) {
+        int count = 0;
+        for (long octets = 0;
+                count < entries.size() && octets < MailboxLimits.RESPONSE_OCTETS;
+                count++) {
+            octets += entries.get(count).size();
+        }
+        return entries.subList(0, count);
+    }
+
+    @Override
+    public AccountSnapshot snapshot(AccountId account, boolean isLatest) {
+        var _ = checked();
+        ShippedLog log = records.owners().shipped(account);
+        snapshots.acquireUninterruptibly();
+        try {
+            return log.snapshot(
+                    isLatest
+                            ? records.owners().wholeState(account).readAny().state()
+                            : log.oldest());
+        } finally {
+            snapshots.release();
+        }
+    }
+
+    @Override
+    public void contents(
+            AccountId account, List<EmailId> emails, Consumer<AccountPart.Content> out) {
+        var _ = checked();
+        contents.read(account, emails, out);
+    }
+
+    @Override
+    public Optional<Octets> row(RecordKey key) {
+        var _ = checked();
+        return records.row(key);
+    }
+
+    @Override
+    public void keys(List<DirectorySlice> slices, Consumer<List<RecordKey>> out) {
+        var _ = checked();
+        records.keys(slices, out);
+    }
+
+    @Override
+    public List<Primary.Summary> compare(List<Primary.Summary> others) {
+        var _ = checked();
+        return Together.map(others, it -> Optional.of(it).filter(this::differs).filter(this::list))
+                .stream()
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** A standby keeps deleted accounts longer. */
+    private boolean differs(Primary.Summary other) {
+        Primary.Summary own = records.summary(other.key());
+        return (other.key().isAccount() && own.digest().size() == 0)
+                ? other.isLive()
+                : !own.equals(other);
+    }
+
+    private boolean list(Primary.Summary differing) {
+        boolean wasListed = here().changes().has(differing.key());
+        here().changes().add(differing.key());
+        return !wasListed;
+    }
+
+    @Override
+    public void markRescued(AccountId account) {
+        int term = requireFenced(checked(here().site().current())).term();
+        here().rows()
+                .setRescued(
+                        account,
+                        here().plain()
+                                .accountLog()
+                                .head(account)
+                                .map(it -> new SiteRows.Mark(term, it.seq().value())));
+    }
+
+    @Override
+    public String toString() {
+        return "primary";
+    }
+}

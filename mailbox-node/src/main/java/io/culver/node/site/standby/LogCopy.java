@@ -1,0 +1,186 @@
+package io.culver.node.site.standby;
+
+import io.culver.mailbox.codec.EntryCodec;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.NewContents;
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.owner.AccountOwner;
+import io.culver.mailbox.owner.LogFollower;
+import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.EntryHash;
+import io.culver.model.EntryId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import io.culver.model.Octets;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.SiteLimits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
+import java.util.stream.Gatherers;
+
+/**
+ * Brings the log and the contents of one account up to those of the other site. A first copy begins
+ * with the oldest state that is retained there, and then follows as any other.
+ */
+public record LogCopy(
+        StandbyNode node, Primary primary, AccountId account, boolean isFirst, Watcher watcher) {
+    /** Each call can end the work by throwing. */
+    public interface Watcher {
+        /** The other site could not send this content. Its entry is not appended yet. */
+        void missing(EmailId email);
+
+        default void beforeAppending(Entry entry) {}
+
+        /** More work follows. The first state has its contents up to this email id. */
+        default void progress(long copied) {}
+    }
+
+    private AccountLog log() {
+        return node.store().accountLog();
+    }
+
+    /** Absent before the copy has begun. */
+    public Optional<EntryId> end() {
+        return log().head(account)
+                .flatMap(head -> head.hash().map(it -> new EntryId(head.seq(), it)));
+    }
+
+    /**
+     * Copies the first state, unless that is done.
+     *
+     * @param copied as an earlier attempt has reported it
+     */
+    public void begin(long copied) {
+        boolean isNew = end().isEmpty();
+        if (isNew) {
+            node.owners().shipped(account).begin(primary.snapshot(account, false));
+        }
+        if (node.owners().statuses().isFollowing(account)) {
+            PrimitiveIterator.OfLong emails =
+                    NewContents.of(node.owners().wholeState(account).readAny().state()).stream()
+                            .filter(it -> isNew || it > copied)
+                            .iterator();
+            while (emails.hasNext()) {
+                List<EmailId> some = new ArrayList<>();
+                while (emails.hasNext() && some.size() < SiteLimits.PER_CALL) {
+                    some.add(new EmailId(emails.nextLong()));
+                }
+                fetch(some);
+                watcher.progress(some.getLast().value());
+            }
+            log().setStatus(account, Head.Status.FOLLOWING, Head.Status.OPEN);
+        }
+    }
+
+    void fetch(List<EmailId> emails) {
+        node.copied(
+                new ContentCopy(node, account, watcher::missing).fetch(primary, emails, _ -> {}));
+    }
+
+    /**
+     * Appends entries until the log has reached this one.
+     *
+     * @param fetched the next entries, if the caller has them
+     */
+    public void follow(ModSeq last, List<Octets> fetched) {
+        List<Octets> entries = fetched;
+        for (EntryId end = end().orElseThrow(); last.isAfter(end.seq()); ) {
+            if (entries.isEmpty()) {
+                entries = primary.account(account, Optional.of(end), false).entries();
+            }
+            if (entries.isEmpty()) {
+                throw new MailException(
+                        MailError.UNAVAILABLE, "Its log was replaced while it was fetched");
+            }
+            end = new EntryId(new Page(this, entries).append(), EntryHash.of(entries.getLast()));
+            entries = List.of();
+            if (last.isAfter(end.seq())) {
+                watcher.progress(0);
+            }
+        }
+    }
+
+    /** Deletes the log with all contents. */
+    public void remove() {
+        if (log().head(account).isPresent()) {
+            node.owners().statuses().close(account);
+        }
+        node.owners().retention().remove(account, () -> node.pause(Duration.ZERO));
+    }
+
+    /**
+     * Some entries. A content is stored after the entry that reserves its id, so that sweeping
+     * finds it, and before the entry that uses it.
+     */
+    private static final class Page {
+        private final LogCopy copy;
+        private final List<Octets> entries;
+        private final LogFollower follower;
+
+        /** For each content, the number of entries before its first use. */
+        private final Map<EmailId, Integer> contents = new LinkedHashMap<>();
+
+        private AccountState state;
+        private int appended;
+
+        Page(LogCopy copy, List<Octets> entries) {
+            this.copy = copy;
+            this.entries = entries;
+            for (int i = 0; i < entries.size(); i++) {
+                Entry entry = EntryCodec.decode(entries.get(i)).entry();
+                copy.watcher.beforeAppending(entry);
+                for (NewMessage it : entry.change().contents()) {
+                    contents.putIfAbsent(it.email(), i);
+                }
+            }
+            AccountOwner owner = copy.node.owners().owner(copy.account);
+            follower = owner.follower();
+            state = owner.cached();
+        }
+
+        ModSeq append() {
+            for (List<EmailId> some :
+                    contents.keySet().stream()
+                            .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
+                            .toList()) {
+                var fetch = new ContentCopy(copy.node, copy.account, copy.watcher::missing);
+                long octets = fetch.fetch(copy.primary, some, it -> reserve(it, fetch));
+                copy.node.copied(copy.isFirst ? octets : 0);
+            }
+            appendUpTo(entries.size());
+            if (!copy.isFirst) {
+                copy.node
+                        .core()
+                        .notices()
+                        .added(copy.account, List.copyOf(contents.keySet()), state.seq());
+            }
+            return state.seq();
+        }
+
+        private void reserve(EmailId email, ContentCopy fetch) {
+            if (email.value() >= state.nextEmail().value()) {
+                fetch.finishWrites();
+                appendUpTo(contents.getOrDefault(email, appended));
+            }
+            if (email.value() >= state.nextEmail().value() || state.lives().skip(email)) {
+                throw new MailException(
+                        MailError.INVALID, "An entry uses an email id that is not reserved");
+            }
+        }
+
+        private void appendUpTo(int count) {
+            state = follower.append(entries.subList(appended, count));
+            appended = count;
+        }
+    }
+}

@@ -1,0 +1,310 @@
+package io.culver.node.site.standby;
+
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.Deletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.mailbox.peer.StandbyWork;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import io.culver.node.api.TextForms;
+import io.culver.node.site.link.Invitation;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.store.Completeness;
+import io.culver.node.site.store.KnownSite;
+import io.culver.node.site.store.LeftOut;
+import io.culver.node.site.store.Site;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** What an operator does at a standby. Each command can be repeated after a failure. */
+public record StandbyCommands(StandbyNode node) {
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private KnownSite site() {
+        return node.here().site();
+    }
+
+    public void follow(String address, Invitation invitation) {
+        Site before = site().current();
+        requireMayFollow(before, invitation);
+        // Only this site can compute it, so the invitation cannot be used again elsewhere.
+        String token =
+                Invitation.hash(
+                        TextForms.format(node.rows().portKey(node.config().network()).key())
+                                + invitation.secret());
+        var link = new SiteNetwork.Link(address, invitation.fingerprint(), Secret.of(token));
+        Primary.State state;
+        try (Primary primary = node.config().network().connect(link)) {
+            state = primary.steer(Primary.Action.JOIN, invitation.secret());
+        }
+        node.requireFollowable(state);
+        if (node.core().secrets().keys().open(state.keyProbe(), new byte[0]).isEmpty()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "This site lacks the primary's first key of culver.mailbox.credential-keys: copy that file, and restart");
+        }
+        node.here().plain().positions().markAsSite();
+        node.here().names().beginRecording();
+        if (!node.rows().link().map(SiteNetwork.Link::token).equals(Optional.of(link.token()))
+                || !before.role().isStandby()) {
+            forgetProgress(before.role().isStandby() && state.term() == before.term());
+        }
+        node.rows().setLink(Optional.of(link));
+        var _ =
+                site().update(it -> {
+                    requireMayFollow(it, invitation);
+                    return Site.ALONE
+                            .with(SiteRole.STANDBY)
+                            .in(Optional.of(invitation.installation()), state.term());
+                });
+    }
+
+    private void forgetProgress(boolean keepsTime) {
+        var _ =
+                node.rows()
+                        .advance(it ->
+                                keepsTime
+                                        ? it.doubted()
+                                        : new Completeness(
+                                                it.epoch() + 1,
+                                                Completeness.NONE.parts(),
+                                                Completeness.NONE.cursors(),
+                                                Optional.empty()));
+        if (!keepsTime) {
+            node.rows()
+                    .allLeftOut()
+                    .forEach(it -> node.rows().leaveOut(it.key(), _ -> Optional.empty()));
+        }
+    }
+
+    private void requireMayFollow(Site site, Invitation invitation) {
+        if (node.core().copy().since().isPresent()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "This store is a copy of a backup: a standby begins with an empty store");
+        }
+        if (site.installation().isEmpty()) {
+            requireEmpty();
+            return;
+        }
+        if (!site.installation().get().equals(invitation.installation())) {
+            throw new MailException(
+                    MailError.CANNOT, "The invitation is of another installation than this site");
+        }
+        var _ =
+                site.require(
+                        site.role() == SiteRole.FENCED
+                                ? "first run 'culver site rescue' at the new primary"
+                                : "it can follow once its standby is promoted",
+                        SiteRole.HANDED_OVER,
+                        SiteRole.RESCUED,
+                        SiteRole.STANDBY,
+                        SiteRole.PAUSED);
+    }
+
+    private void requireEmpty() {
+        AccountDirectory directory = node.here().plainAccounts().directory();
+        Consumer<DirectoryEntry> refuse =
+                it -> {
+                    throw new MailException(
+                            MailError.CANNOT,
+                            "A standby begins with an empty store, and this one has the account "
+                                    + it.login());
+                };
+        directory.forEach(refuse);
+        directory.forEachDeletion(it -> refuse.accept(it.entry()));
+    }
+
+    public void setPaused(boolean isPaused) {
+        var _ =
+                site().update(it ->
+                        requireStandby(it).with(isPaused ? SiteRole.PAUSED : SiteRole.STANDBY));
+        if (isPaused) {
+            site().awaitNotice(node::pause);
+        }
+    }
+
+    private static Site requireStandby(Site site) {
+        return site.require("this command is for a standby", SiteRole.STANDBY, SiteRole.PAUSED);
+    }
+
+    /** Takes over from a demoted primary, after a last pass. */
+    public Site promote() {
+        Site before = site().current();
+        if (before.serves() && before.promotion().isPresent()) {
+            return before;
+        }
+        var _ =
+                before.require(
+                        "only a standby that follows can be promoted without --force",
+                        SiteRole.STANDBY);
+        Primary primary = node.primary();
+        Primary.State state = primary.steer(Primary.Action.STATE, "");
+        if (state.role() != SiteRole.DEMOTED && state.role() != SiteRole.HANDED_OVER) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The other site is "
+                            + state.role().words()
+                            + ": first run 'culver site demote' there");
+        }
+        for (Duration left = SiteLimits.SWITCH_LAG;
+                !hasAll(state.demotion());
+                left = left.minus(POLL)) {
+            if (left.isNegative()) {
+                throw new MailException(
+                        MailError.CANNOT,
+                        "The standby still lacks something: see 'culver site status', or run 'culver site demote --cancel' at the primary");
+            }
+            node.pause(POLL);
+        }
+        var _ = primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
+        var promotion =
+                new Site.Promotion(
+                        node.now(), node.rows().completeness().time(), Site.Numbers.KEPT);
+        return site().update(it -> requireStandby(it).with(SiteRole.PRIMARY).with(promotion));
+    }
+
+    private boolean hasAll(Optional<String> demotion) {
+        return node.rows().completeness().parts().stream()
+                        .allMatch(it -> it.demotion().equals(demotion))
+                && node.rows().allLeftOut().findAny().isEmpty();
+    }
+
+    /**
+     * Takes over with what this site has. A former primary knows of no time up to which it is
+     * complete.
+     */
+    public Site force(boolean renews) {
+        Site before = site().current();
+        if (before.serves() && before.wasForced()) {
+            return before;
+        }
+        var _ =
+                before.require(
+                        "it needs no promotion",
+                        SiteRole.STANDBY,
+                        SiteRole.PAUSED,
+                        SiteRole.HANDED_OVER,
+                        SiteRole.FENCED,
+                        SiteRole.RESCUED);
+        if (before.role() == SiteRole.STANDBY && primaryAnswers()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "The primary answers: demote it and promote without --force, or run 'culver site pause' if you cannot trust it");
+        }
+        if (node.core().copy().since().isPresent() || !before.role().isStandby()) {
+            node.rows().setLink(Optional.empty()); // a rehearsal must never fence the primary
+        }
+        var promotion =
+                new Site.Promotion(
+                        node.now(),
+                        node.rows().completeness().time().filter(_ -> before.role().isStandby()),
+                        renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
+        return site().update(it ->
+                Site.ALONE
+                        .in(
+                                it.require("its role has just changed", before.role())
+                                        .installation(),
+                                it.term() + 1)
+                        .with(promotion));
+    }
+
+    private boolean primaryAnswers() {
+        try {
+            return !node.primary().steer(Primary.Action.STATE, "").role().isFenced();
+        } catch (LinkFailure | MailException _) {
+            return false;
+        }
+    }
+
+    /** The accounts that wait for {@link #discard}, or this one. */
+    public List<LeftOut> toDiscard(Optional<LoginName> only) {
+        var _ = requireStandby(site().current());
+        List<LeftOut> named =
+                node.rows()
+                        .allLeftOut()
+                        .filter(it ->
+                                it.key().isAccount()
+                                        && (only.isPresent()
+                                                ? it.account().equals(only)
+                                                : it.cause() == LeftOut.Cause.FORKED
+                                                        || it.cause() == LeftOut.Cause.REFUSED))
+                        .toList();
+        return only.isEmpty() || !named.isEmpty()
+                ? named
+                : List.of(
+                        LeftOut.of(
+                                RecordKey.of(node.core().users().find(only.get())),
+                                only,
+                                LeftOut.Cause.DISCARDED,
+                                "",
+                                Optional.empty()));
+    }
+
+    /**
+     * The next pass deletes the standby's copy of an account with its history, and copies it anew.
+     */
+    public void discard(LeftOut account) {
+        var _ =
+                node.rows()
+                        .leaveOut(
+                                account.key(),
+                                _ ->
+                                        Optional.of(
+                                                LeftOut.of(
+                                                        account.key(),
+                                                        account.account(),
+                                                        LeftOut.Cause.DISCARDED,
+                                                        "It is copied anew",
+                                                        Optional.empty())));
+    }
+
+    /**
+     * Deletes all that is left of the deleted accounts with this name, and returns their number.
+     */
+    public int erase(LoginName login) {
+        List<Deletion> found = new ArrayList<>();
+        node.here()
+                .plainAccounts()
+                .directory()
+                .forEachDeletion(it -> {
+                    if (login.spellings().contains(it.entry().login())
+                            && node.here().entry(it.entry().account()).isEmpty()) {
+                        found.add(it);
+                    }
+                });
+        if (found.isEmpty()) {
+            throw new MailException(
+                    MailError.NO_SUCH_ACCOUNT,
+                    "No deleted account has this name: first run 'culver account delete --now' at the primary");
+        }
+        StandbyWork.REMOVING.run(() -> found.forEach(this::erase));
+        return found.size();
+    }
+
+    /** Sweeping completes it after a failure. */
+    private void erase(Deletion deletion) {
+        AccountId account = deletion.entry().account();
+        node.here()
+                .plainAccounts()
+                .directory()
+                .putDeletion(new Deletion(deletion.entry(), Instant.EPOCH));
+        if (node.store().accountLog().head(account).isPresent()) {
+            node.owners().statuses().close(account);
+        }
+        node.owners().retention().removeContents(account);
+        node.core().removal().remove(deletion, () -> {});
+    }
+}

@@ -1,0 +1,136 @@
+package io.culver.node.site.standby;
+
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.work.Step;
+import io.culver.model.Release;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.SiteConfig;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.store.SiteRecords;
+import io.culver.node.site.store.SiteRows;
+import io.culver.node.site.store.SiteStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** What following needs of the node in which it runs. Thread-safe. */
+public final class StandbyNode {
+    private final SiteParts core;
+    private final SiteRecords records;
+    private final SiteConfig config;
+    private final Pause pause;
+    private final AtomicLong copyAllowedAt = new AtomicLong(System.nanoTime());
+    private Optional<Map.Entry<SiteNetwork.Link, Primary>> connected = Optional.empty();
+    private boolean isClosed;
+
+    public StandbyNode(SiteParts core, SiteRecords records, SiteConfig config, Pause pause) {
+        this.core = core;
+        this.records = records;
+        this.config = config;
+        this.pause = pause;
+    }
+
+    public SiteParts core() {
+        return core;
+    }
+
+    public SiteRecords records() {
+        return records;
+    }
+
+    public SiteConfig config() {
+        return config;
+    }
+
+    public SiteStore here() {
+        return records.here();
+    }
+
+    public SiteRows rows() {
+        return here().rows();
+    }
+
+    public Store store() {
+        return core.store();
+    }
+
+    public AccountOwners owners() {
+        return records.owners();
+    }
+
+    public Instant now() {
+        return core.node().clock().instant();
+    }
+
+    public UUID newId() {
+        return new UUID(core.node().random().nextLong(), core.node().random().nextLong());
+    }
+
+    /** Throws {@link CancellationException} when the node stops. */
+    public void pause(Duration time) {
+        Step.pause(0, () -> pause.forAbout(time));
+    }
+
+    /** Keeps all copies of this node within their rate. */
+    void copied(long octets) {
+        long now = System.nanoTime();
+        long nanos = octets * TimeUnit.SECONDS.toNanos(1) / config.copiedPerSecond().octets();
+        long ahead =
+                copyAllowedAt.updateAndGet(it -> Math.max(it, now) + nanos)
+                        - now
+                        - TimeUnit.SECONDS.toNanos(1);
+        if (ahead > 0) {
+            pause(Duration.ofNanos(ahead));
+        }
+    }
+
+    /**
+     * The site that this one follows, or has followed. Fails with a {@link LinkFailure} if there is
+     * none, or this store is a copy.
+     */
+    public Primary primary() {
+        if (core.copy().since().isPresent()) {
+            throw new LinkFailure("This store is a copy of a backup, and calls no other site");
+        }
+        return connect(
+                rows().link().orElseThrow(() -> new LinkFailure("This site knows no other one")));
+    }
+
+    private synchronized Primary connect(SiteNetwork.Link link) {
+        if (isClosed) {
+            throw new CancellationException("The node is stopping");
+        }
+        if (connected.filter(it -> it.getKey().equals(link)).isEmpty()) {
+            connected.ifPresent(it -> it.getValue().close());
+            connected = Optional.of(Map.entry(link, config.network().connect(link)));
+        }
+        return connected.orElseThrow().getValue();
+    }
+
+    /** Fails with a {@link LinkFailure} unless what this primary sends can be believed. */
+    void requireFollowable(Primary.State state) {
+        if (state.release() > Release.latest().number()) {
+            throw new LinkFailure("The primary runs a newer release: upgrade the standby");
+        }
+        if (state.term() < here().site().known().term() || state.role().isFenced()) {
+            throw new LinkFailure("The other site was replaced by a forced promotion");
+        }
+        if (Duration.between(state.time(), now()).abs().compareTo(SiteLimits.CLOCKS) > 0) {
+            throw new LinkFailure("The clocks of the sites differ by more than half an hour");
+        }
+    }
+
+    public synchronized void close() {
+        isClosed = true;
+        connected.ifPresent(it -> it.getValue().close());
+    }
+}

@@ -1,0 +1,77 @@
+package io.culver.node.site.store;
+
+import io.culver.mailbox.store.RetentionSetting;
+import io.culver.mailbox.store.RetentionSettings;
+import io.culver.model.AccountId;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Keeps the past of a standby for its own history, whatever the primary has set. The period counts
+ * back from the time of completeness, so nothing expires while the primary is silent.
+ */
+record GuardedRetentions(
+        RetentionSettings all,
+        WriteGuard guard,
+        SiteRows rows,
+        Predicate<AccountId> isCopied,
+        Duration history,
+        Duration standard,
+        Clock clock)
+        implements RetentionSettings {
+    @Override
+    public Optional<RetentionSetting> find(AccountId account) {
+        return all.find(account);
+    }
+
+    @Override
+    public void put(AccountId account, RetentionSetting setting) {
+        guard.change(account, () -> all.put(account, setting));
+    }
+
+    @Override
+    public void delete(AccountId account) {
+        guard.change(account, () -> all.delete(account));
+    }
+
+    @Override
+    public Optional<RetentionSetting> inForce(AccountId account) {
+        Site site = guard.site().known();
+        Optional<RetentionSetting> own = all.find(account);
+        Instant now = clock.instant();
+        if (site.serves()
+                && site.promotion()
+                        .filter(it ->
+                                now.isBefore(it.time().plus(SiteLimits.HISTORY_AFTER_PROMOTION)))
+                        .isEmpty()) {
+            return own;
+        }
+        Optional<Instant> ofSite =
+                site.serves()
+                        ? site.promotion().flatMap(Site.Promotion::complete)
+                        : rows.completeness().time().filter(_ -> site.role().isStandby());
+        Optional<Instant> complete =
+                rows.leftOut(RecordKey.of(account))
+                        .map(LeftOut::complete)
+                        .orElse(ofSite)
+                        .filter(_ -> site.serves() || isCopied.test(account));
+        Duration period =
+                Collections.max(
+                        List.of(history, own.flatMap(RetentionSetting::period).orElse(standard)));
+        // Nothing is deleted by a setting that has just been changed.
+        return Optional.of(
+                complete.map(it ->
+                                new RetentionSetting(
+                                        Optional.of(period.plus(Duration.between(it, now).abs())),
+                                        Instant.EPOCH,
+                                        Instant.EPOCH))
+                        .orElse(new RetentionSetting(Optional.of(period), now, Instant.EPOCH)));
+    }
+}

@@ -1,0 +1,16 @@
+package io.culver.node.site.store;
+
+import java.util.regex.Pattern;
+
+/** Which sections of the registry a standby gets. It writes no others for its primary. */
+public final class Sections {
+    private static final Pattern SHIPPED =
+            Pattern.compile(
+                    "access-...|administrator(-account|s-of .*)?|domain(s|-index|-quotas|( |-member |-names ).*)|groups(-of)? .*|moved-...|receiver(s-of .*|-domains .*)?");
+
+    private Sections() {}
+
+    public static boolean isShipped(String section) {
+        return SHIPPED.matcher(section).matches();
+    }
+}

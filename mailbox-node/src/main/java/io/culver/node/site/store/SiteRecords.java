@@ -1,0 +1,212 @@
+package io.culver.node.site.store;
+
+import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.contents.StoredGlobalScripts;
+import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.store.IndexManifest;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.SharedPositionRows;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.UidlPages;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Octets;
+import io.culver.node.site.codec.SiteAccountCodec;
+import io.culver.node.site.link.AccountRecord;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.Together;
+import io.culver.node.site.link.Unsent;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads what a site has besides its logs, in the same way at both sites. Thread-safe.
+ *
+ * @param receivers those with positions in rows of their own
+ */
+public record SiteRecords(
+        SiteStore here, AccountOwners owners, Supplier<List<LogPositions.Receiver>> receivers) {
+    private Store store() {
+        return here.guarded();
+    }
+
+    private AccountStore accounts() {
+        return here.plainAccounts();
+    }
+
+    /** Absent if the account has no name, and cannot be undeleted. */
+    public Optional<AccountRecord> record(AccountId account) {
+        Optional<DirectoryEntry> named = here.entry(account);
+        if (named.isPresent()) {
+            return Optional.of(record(named.get(), Optional.empty()));
+        }
+        return accounts()
+                .directory()
+                .findDeletion(account)
+                .filter(it -> owners.retention().isWithin(account, it.time()))
+                .map(it -> record(it.entry(), Optional.of(it.time())));
+    }
+
+    public AccountRecord record(DirectoryEntry entry, Optional<Instant> deleted) {
+        AccountId account = entry.account();
+        List<UidlPages.Page> pages = new ArrayList<>();
+        store().uidls().forEach(account, pages::add);
+        return new AccountRecord(
+                entry,
+                deleted,
+                accounts().credentials().list(account),
+                accounts().logins().find(account),
+                store().retentions().find(account),
+                store().expiries().find(account).setting(),
+                pages);
+    }
+
+    public static Primary.Standing standing(Optional<Head> head) {
+        return switch (head.map(Head::status).orElse(Head.Status.CLOSED)) {
+            case OPEN, FROZEN -> Primary.Standing.OPEN;
+            case MOVING -> Primary.Standing.HELD;
+            case CLOSED -> Primary.Standing.DELETED;
+            case FOLLOWING -> Primary.Standing.ARRIVING;
+        };
+    }
+
+    /** Fails with {@code INVALID} for what is not shipped. */
+    public Optional<Octets> row(RecordKey key) {
+        if (key.isAccount()
+                || (key.kind() == RecordKey.Kind.REGISTRY && !Sections.isShipped(key.section()))) {
+            throw new MailException(MailError.INVALID, "This record is not shipped");
+        }
+        if (key.kind() == RecordKey.Kind.SHARING) {
+            return accounts()
+                    .sharing()
+                    .find(id(key.section()), id(key.name()))
+                    .map(it -> Octets.wrap(it.text().getBytes(StandardCharsets.UTF_8)));
+        }
+        return key.kind() == RecordKey.Kind.SCRIPTS
+                ? store().indexManifests().find(StoredGlobalScripts.ROW).map(IndexManifest::octets)
+                : accounts().registry().find(key.section(), key.name()).map(Registry.Row::value);
+    }
+
+    public static AccountId id(String text) {
+        return new AccountId(UUID.fromString(text));
+    }
+
+    /**
+     * Has no digest if there is nothing to ship. What is damaged has one that differs from all
+     * others.
+     */
+    public Primary.Summary summary(RecordKey key) {
+        try {
+            return key.isAccount()
+                    ? summary(key.id())
+                    : new Primary.Summary(
+                            key,
+                            row(key).map(it -> Octets.wrap(Sha256.create().digest(it.shared())))
+                                    .orElse(Octets.EMPTY),
+                            false);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return new Primary.Summary(
+                    key,
+                    Octets.wrap(
+                            here.site().known().role().name().getBytes(StandardCharsets.US_ASCII)),
+                    true);
+        }
+    }
+
+    private Primary.Summary summary(AccountId account) {
+        Optional<Head> head = store().accountLog().head(account);
+        Optional<AccountRecord> record = record(account);
+        return head.isEmpty() || head.get().isFollowing() || record.isEmpty()
+                ? Primary.Summary.absent(RecordKey.of(account))
+                : new Primary.Summary(
+                        RecordKey.of(account),
+                        SiteAccountCodec.digest(
+                                standing(head), head.get().predecessor(account), record.get()),
+                        record.get().deleted().isEmpty());
+    }
+
+    /**
+     * Passes on all keys of these slices, in batches. Records the names of the accounts, so that
+     * their ids find them.
+     */
+    public void keys(List<DirectorySlice> slices, Consumer<List<RecordKey>> out) {
+        List<Supplier<RecordKey>> batch = new ArrayList<>();
+        Runnable flush =
+                () -> {
+                    out.accept(Together.map(batch, Supplier::get));
+                    batch.clear();
+                };
+        Consumer<Supplier<RecordKey>> each =
+                it -> {
+                    batch.add(it);
+                    if (batch.size() == SiteLimits.PER_CALL) {
+                        flush.run();
+                    }
+                };
+        for (DirectorySlice slice : slices) {
+            if (slice.index() == 0) {
+                each.accept(() -> RecordKey.SCRIPTS);
+            }
+            accounts()
+                    .registry()
+                    .forEach(
+                            slice,
+                            row -> {
+                                if (Sections.isShipped(row.section())) {
+                                    RecordKey key = RecordKey.of(row);
+                                    each.accept(() -> key);
+                                }
+                            });
+            accounts()
+                    .sharing()
+                    .forEach(
+                            slice,
+                            (user, owner) -> each.accept(() -> RecordKey.ofShare(user, owner)));
+            accounts().directory().forEach(slice, it -> each.accept(() -> recorded(it)));
+            accounts()
+                    .directory()
+                    .forEachDeletion(
+                            slice, it -> each.accept(() -> RecordKey.of(it.entry().account())));
+        }
+        if (!batch.isEmpty()) {
+            flush.run();
+        }
+    }
+
+    private RecordKey recorded(DirectoryEntry entry) {
+        here.names().record(entry.account(), entry.login());
+        return RecordKey.of(entry.account());
+    }
+
+    public Unsent unsent(AccountId account) {
+        Map<LogPositions.Receiver, Unsent.Position> own = new HashMap<>();
+        for (LogPositions.Receiver receiver : receivers.get()) {
+            store().positions()
+                    .find(receiver, account)
+                    .ifPresent(it ->
+                            own.put(receiver, new Unsent.Position(it.position(), it.lastBase())));
+        }
+        return new Unsent(
+                store().positions().shared().find(account).map(SharedPositionRows.Found::value),
+                own);
+    }
+}

@@ -1,0 +1,344 @@
+package io.culver.node.site;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.source.IdentitySources;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.MailboxServiceConfig;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.contents.Upload;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.ingest.BlobReader;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.Pause;
+import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StandbyWork;
+import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.store.LogPositions;
+import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.memory.MemoryStore;
+import io.culver.model.AccountId;
+import io.culver.model.Attempt;
+import io.culver.model.DataSize;
+import io.culver.model.EmailId;
+import io.culver.model.Flags;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.MessageRow;
+import io.culver.model.ModSeq;
+import io.culver.model.OpId;
+import io.culver.model.QuotaLimits;
+import io.culver.model.SearchCriteria;
+import io.culver.model.Secret;
+import io.culver.model.Span;
+import io.culver.node.api.TextForms;
+import io.culver.node.backup.Renewals;
+import io.culver.node.site.link.Invitation;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.SiteConfig;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.primary.PrimaryCommands;
+import io.culver.node.site.primary.ServedPrimary;
+import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.standby.Comparison;
+import io.culver.node.site.standby.StandbyCommands;
+import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.standby.StandbyPass;
+import io.culver.node.site.store.SiteRecords;
+import io.culver.node.site.store.SiteStore;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.opentelemetry.api.OpenTelemetry;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** One installation in memory. It has no rounds: a test makes its passes. */
+final class SimulatedSite implements AutoCloseable {
+    static final Set<Integer> ALL =
+            IntStream.range(0, SiteLimits.PARTS)
+                    .boxed()
+                    .collect(Collectors.toCollection(TreeSet::new));
+    private static final MailboxServiceConfig CONFIG =
+            new MailboxServiceConfig(
+                    AccountsConfig.of(1),
+                    DataSize.ofMebibytes(256),
+                    MailboxServiceConfig.RETENTION,
+                    0,
+                    MailboxServiceConfig.SCANNED_MESSAGES,
+                    QuotaLimits.NONE);
+
+    final Store raw = MemoryStore.open();
+    final SiteStore here;
+    final MailboxService core;
+    final StandbyNode node;
+    final PrimaryCommands asPrimary;
+    final StandbyCommands asStandby;
+    final Clock clock;
+
+    /** Before its store, and before its calls of the other site. */
+    volatile Hook onStore = Hook.NONE;
+
+    volatile Hook onLink = Hook.NONE;
+
+    /** What happens while a command waits. */
+    Pause meanwhile = _ -> {};
+
+    private final ServedPrimary served;
+    private Optional<SimulatedSite> other = Optional.empty();
+
+    SimulatedSite(Clock clock, long seed) {
+        this.clock = clock;
+        // With peers, a node keeps the role as stale as in a cluster.
+        NodeEnvironment environment =
+                NodeEnvironment.of(
+                        new Cluster(),
+                        clock,
+                        new Random(seed),
+                        new SimpleMeterRegistry(),
+                        OpenTelemetry.noop().getTracer("test"));
+        var config =
+                new SiteConfig(
+                        new Wire(),
+                        Duration.ofSeconds(1),
+                        SiteConfig.NONE.history(),
+                        DataSize.ofMebibytes(10_000));
+        here =
+                new SiteStore(
+                        Hook.before(raw, () -> onStore), CONFIG, config.history(), environment);
+        core =
+                new MailboxService(
+                        CONFIG,
+                        here.guarded(),
+                        Optional.empty(),
+                        new NoSearch(),
+                        IdentitySources.NONE,
+                        environment);
+        Pause pause =
+                time -> {
+                    if (time.isPositive()) {
+                        meanwhile.forAbout(time);
+                    }
+                };
+        var records =
+                new SiteRecords(
+                        here,
+                        core.mail().owners(),
+                        () -> List.of(LogPositions.Receiver.SPAM_FILTER));
+        node = new StandbyNode(SiteTopic.partsOf(core), records, config, pause);
+        asPrimary = new PrimaryCommands(here, config.network(), environment, pause);
+        asStandby = new StandbyCommands(node);
+        served =
+                new ServedPrimary(
+                        records,
+                        new ShippedContents(raw.messages(), raw.blobs()),
+                        asPrimary,
+                        core.copy(),
+                        new Semaphore(1),
+                        clock,
+                        "");
+        here.site().onNewRole(_ -> core.mail().owners().evictAll());
+    }
+
+    void follow(SimulatedSite primary, Invitation invitation) {
+        other = Optional.of(primary);
+        asStandby.follow("other:1", invitation);
+    }
+
+    void pass() {
+        new StandbyPass(node, ALL).run(_ -> {});
+    }
+
+    void catchUp() {
+        pass();
+        while (!here.rows().completeness().isCompared()) {
+            if (!new Comparison(node).step(ALL)) {
+                pass();
+            }
+        }
+        pass();
+        pass();
+    }
+
+    /** The owners of a further node. */
+    AccountOwners otherNode(Hook hook) {
+        return Renewals.owners(
+                new SiteStore(
+                                Hook.before(raw, () -> hook),
+                                CONFIG,
+                                node.config().history(),
+                                core.node())
+                        .guarded(),
+                core.threads(),
+                clock,
+                core.node().random());
+    }
+
+    AccountDirectory directory() {
+        return core.accounts().store().directory();
+    }
+
+    List<DirectoryEntry> accounts() {
+        List<DirectoryEntry> all = new ArrayList<>();
+        raw.accounts().directory().forEach(all::add);
+        all.sort(Comparator.comparing(it -> it.account().value()));
+        return all;
+    }
+
+    void add(AccountId account, String name) {
+        node.store().accountLog().create(account);
+        execute(account, new Request.CreateMailbox(MailboxName.INBOX, Optional.empty()));
+        execute(account, new Request.CreateMailbox(new MailboxName("Archive"), Optional.empty()));
+        assertTrue(
+                directory()
+                        .add(new DirectoryEntry(new LoginName(name), account, PasswordHash.NONE)));
+    }
+
+    void execute(AccountId account, Request request) {
+        var _ = node.owners().owner(account).execute(new OpId(node.newId()), request);
+    }
+
+    void deliver(AccountId account, String text) {
+        byte[] octets = text.getBytes(StandardCharsets.US_ASCII);
+        Upload upload =
+                core.mail()
+                        .appends()
+                        .begin(account, Attempt.first(new OpId(node.newId())), MailboxName.INBOX);
+        upload.start(new DataSize(octets.length), Flags.NONE, Optional.empty());
+        upload.write(ByteBuffer.wrap(octets));
+        var _ = upload.commit();
+    }
+
+    AccountState state(AccountId account) {
+        return node.owners().wholeState(account).readAny().state();
+    }
+
+    static List<MessageRow> rows(MailboxState mailbox) {
+        return mailbox.messages().segments().stream()
+                .flatMap(it -> IntStream.range(0, it.count()).mapToObj(it::row))
+                .toList();
+    }
+
+    String text(AccountId account, EmailId email) {
+        StoredMeta meta = raw.messages().get(account, List.of(email)).found().get(email);
+        if (meta == null) {
+            throw new AssertionError("invariant 1: no content " + email + " of " + account);
+        }
+        var text = new StringBuilder();
+        new BlobReader(raw.blobs(), account)
+                .read(
+                        email,
+                        meta.blob(),
+                        new Span(0, meta.blob().size().octets()),
+                        (piece, _) ->
+                                text.append(new String(piece.shared(), StandardCharsets.US_ASCII)));
+        return text.toString();
+    }
+
+    List<String> texts(AccountId account, AccountState state) {
+        return state.mailboxes().stream()
+                .flatMap(it -> rows(it).stream())
+                .map(it -> text(account, it.email()))
+                .sorted()
+                .toList();
+    }
+
+    /** All that a program can see of a state. */
+    String picture(AccountId account, AccountState state) {
+        return state.mailboxes().stream()
+                        .map(it -> it.name() + " " + it.uidValidity() + " " + rows(it))
+                        .sorted()
+                        .toList()
+                + " "
+                + texts(account, state);
+    }
+
+    /** Deletes all that is beyond the retention. */
+    void sweep() {
+        accounts().forEach(it -> node.owners().retention().sweep(it.account()));
+        raw.accounts()
+                .directory()
+                .forEachDeletion(it -> {
+                    if (node.owners().retention().isBeyond(it.entry().account(), it.time())) {
+                        StandbyWork.REMOVING.run(() -> core.removal().remove(it, () -> {}));
+                    }
+                });
+    }
+
+    @Override
+    public void close() {
+        core.mail().owners().evictAll();
+        core.close();
+    }
+
+    private final class Wire implements SiteNetwork {
+        @Override
+        public boolean hasPort() {
+            return true;
+        }
+
+        @Override
+        public SiteNetwork.PortKey newKey() {
+            String random = Invitation.newPart(core.node().random());
+            return new SiteNetwork.PortKey(random, Secret.of(random), random);
+        }
+
+        @Override
+        public Primary connect(SiteNetwork.Link link) {
+            return Hook.before(
+                    Primary.class,
+                    other.orElseThrow().served.as(TextForms.format(link.token())),
+                    () -> onLink);
+        }
+    }
+
+    private static final class Cluster implements Peers {
+        @Override
+        public boolean belongsElsewhere(AccountId account) {
+            return false;
+        }
+
+        @Override
+        public void announce(AccountId account, ModSeq seq) {}
+
+        @Override
+        public boolean sweep(AccountId account) {
+            return false;
+        }
+
+        @Override
+        public void onMove(Runnable listener) {}
+    }
+
+    private static final class NoSearch implements TextSearch {
+        @Override
+        public TextSearch.Answer query(
+                AccountId account,
+                List<SearchCriteria> criteria,
+                ModSeq minSeq,
+                Duration patience) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public void advance(AccountId account, ModSeq seq) {}
+    }
+}

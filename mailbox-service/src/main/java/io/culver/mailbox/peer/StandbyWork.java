@@ -1,0 +1,26 @@
+package io.culver.mailbox.peer;
+
+import java.util.function.Supplier;
+
+/** The only work that may change the store of a site which is not the primary. */
+public enum StandbyWork {
+    /** Writes what the primary has sent. It is refused once the site is promoted. */
+    FOLLOWING,
+    /** Deletes the data of a deleted account. */
+    REMOVING;
+
+    private static final ScopedValue<StandbyWork> CURRENT = ScopedValue.newInstance();
+
+    public void run(Runnable work) {
+        ScopedValue.where(CURRENT, this).run(work);
+    }
+
+    public <T> T get(Supplier<T> work) {
+        return ScopedValue.where(CURRENT, this).call(work::get);
+    }
+
+    /** Whether this thread does this work. */
+    public boolean isCurrent() {
+        return CURRENT.isBound() && CURRENT.get() == this;
+    }
+}
