@@ -88,6 +88,7 @@ public record RestoreSite(
                     }
                     report.accept(failure);
                 };
+        Runnable goesOn = () -> report.accept(Optional.empty());
         on.directory()
                 .forEachDeletion(it -> {
                     if (it.time().isAfter(at)) {
@@ -104,17 +105,7 @@ public record RestoreSite(
                         attempt.accept(
                                 it.login(),
                                 () -> {
-                                    messages.addAndGet(
-                                            new RestoreMailboxes(
-                                                            it.login(),
-                                                            at,
-                                                            Optional.empty(),
-                                                            Optional.empty(),
-                                                            false)
-                                                    .run(
-                                                            on.with(on.topic().others().past()),
-                                                            _ -> report.accept(Optional.empty()))
-                                                    .messages());
+                                    messages.addAndGet(restore(on, it.login(), goesOn));
                                     accounts.incrementAndGet();
                                 }));
         return new Progress(
@@ -124,6 +115,12 @@ public record RestoreSite(
                 messages.get(),
                 failed.get(),
                 Optional.empty());
+    }
+
+    private long restore(Call<SiteTopic> on, LoginName name, Runnable onProgress) {
+        return new RestoreMailboxes(name, at, Optional.empty(), Optional.empty(), false)
+                .run(on.with(on.topic().others().past()), _ -> onProgress.run())
+                .messages();
     }
 
     @Override

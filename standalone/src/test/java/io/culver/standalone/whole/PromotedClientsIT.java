@@ -102,17 +102,7 @@ class PromotedClientsIT {
         Eventually.eventually(() -> run("b", "site", "status").contains("every change"));
         run("b", "site", "pause");
         append("seenAndLost");
-        Process thunderbird =
-                new ProcessBuilder(
-                                "src/test/clients/run",
-                                "--port=" + port,
-                                "--tls-port=" + tlsPort,
-                                "--user=" + CulverProcess.ACCOUNT,
-                                "--password=" + CulverProcess.PASSWORD,
-                                "--moves",
-                                "thunderbird_promoted")
-                        .redirectErrorStream(true)
-                        .start();
+        Process thunderbird = startThunderbird();
         try (BufferedReader output = thunderbird.inputReader();
                 Writer input = thunderbird.outputWriter()) {
             List<String> lines = new ArrayList<>();
@@ -144,6 +134,19 @@ class PromotedClientsIT {
             thunderbird.descendants().forEach(ProcessHandle::destroyForcibly);
             thunderbird.destroyForcibly();
         }
+    }
+
+    private Process startThunderbird() throws IOException {
+        return new ProcessBuilder(
+                        "src/test/clients/run",
+                        "--port=" + port,
+                        "--tls-port=" + tlsPort,
+                        "--user=" + CulverProcess.ACCOUNT,
+                        "--password=" + CulverProcess.PASSWORD,
+                        "--moves",
+                        "thunderbird_promoted")
+                .redirectErrorStream(true)
+                .start();
     }
 
     private void check(Map<Path, String> before) throws IOException {
