@@ -56,7 +56,8 @@ final class SiteSimulation {
                     "putAll",
                     "putDeletion",
                     "forgetDeletion",
-                    "swap");
+                    "swap",
+                    "swapBeforeCommit");
 
     /** Passes through all handlers, as the end of a process does. */
     private static final class Kill extends Error {

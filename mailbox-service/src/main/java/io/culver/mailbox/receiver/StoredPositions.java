@@ -58,6 +58,7 @@ public final class StoredPositions implements Positions {
         try {
             change(
                     account,
+                    rows::swapBeforeCommit,
                     row ->
                             Optional.of(
                                     row.map(it ->
@@ -142,6 +143,10 @@ public final class StoredPositions implements Positions {
 
     /** Replaces the row by the function's result, or deletes it if that is absent. */
     private void change(AccountId account, UnaryOperator<Optional<Stored>> function) {
+        change(account, rows::swap, function);
+    }
+
+    private void change(AccountId account, Swap swap, UnaryOperator<Optional<Stored>> function) {
         for (int attempt = 0; attempt < ReceiverLimits.LOST_RACES; attempt++) {
             Optional<Stored> row = find(account);
             Optional<UUID> version = row.map(Stored::version);
@@ -150,12 +155,16 @@ public final class StoredPositions implements Positions {
                 return;
             }
             if (next.isPresent()
-                    ? rows.swap(receiver, account, version, next.get())
+                    ? swap.apply(receiver, account, version, next.get())
                     : rows.delete(receiver, account, version.orElseThrow())) {
                 return;
             }
         }
         throw unavailable();
+    }
+
+    private interface Swap {
+        boolean apply(Receiver receiver, AccountId account, Optional<UUID> expected, Stored next);
     }
 
     private static MailException unavailable() {

@@ -56,6 +56,12 @@ public interface LogPositions {
     /** Stores the row if the present one has the expected version, or if neither exists. */
     boolean swap(Receiver receiver, AccountId account, Optional<UUID> expected, Stored next);
 
+    /** As {@link #swap}, for a row that need not be durable before the account's next commit is. */
+    default boolean swapBeforeCommit(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        return swap(receiver, account, expected, next);
+    }
+
     /** Deletes the row if it has the expected version. */
     boolean delete(Receiver receiver, AccountId account, UUID expected);
 

@@ -52,6 +52,30 @@ public abstract class LogPositionsContract {
     }
 
     @Test
+    void findsAndListsARowWhoseCommitHasNotCome() {
+        Optional<UUID> version = Optional.empty();
+        for (int i = 0; i < 4; i++) {
+            Stored next = row(i);
+            assertFalse(
+                    positions()
+                            .swapBeforeCommit(FILTER, account, Optional.of(next.version()), next));
+            assertTrue(
+                    i == 2
+                            ? positions().swap(FILTER, account, version, next)
+                            : positions().swapBeforeCommit(FILTER, account, version, next));
+            assertEquals(Optional.of(next), positions().find(FILTER, account));
+            assertEquals(
+                    1,
+                    Collections.frequency(
+                            positions().list(FILTER, FILTER.sliceOf(account)::equals, 1_000),
+                            account));
+            version = Optional.of(next.version());
+        }
+        assertTrue(positions().delete(FILTER, account, version.orElseThrow()));
+        assertEquals(Optional.empty(), positions().find(FILTER, account));
+    }
+
+    @Test
     void keepsTheRowsOfReceiversApart() {
         List<Receiver> all =
                 List.of(

@@ -5,6 +5,7 @@ import io.culver.model.MailException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -191,6 +192,14 @@ public final class Database implements AutoCloseable {
         if (!writes.carry(family, key, value)) {
             writeUnsynced(batch -> batch.put(family, key, value));
         }
+    }
+
+    /** The keys of a range that {@link #putUnsynced} has put, and that a scan may not find yet. */
+    public List<byte[]> unwrittenKeys(ColumnFamily family, byte[] from, byte[] to) {
+        return writes.carriedKeys(family)
+                .filter(it ->
+                        Arrays.compareUnsigned(from, it) <= 0 && Arrays.compareUnsigned(it, to) < 0)
+                .toList();
     }
 
     private void write(

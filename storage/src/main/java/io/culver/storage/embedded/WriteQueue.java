@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDBException;
@@ -150,6 +151,12 @@ final class WriteQueue implements AutoCloseable {
         return carried.isEmpty()
                 ? Optional.empty()
                 : Optional.ofNullable(carried.get(Batch.Row.of(family, key)));
+    }
+
+    Stream<byte[]> carriedKeys(ColumnFamily family) {
+        return carried.keySet().stream()
+                .filter(it -> it.family() == family)
+                .map(it -> it.key().array());
     }
 
     private void requireOpen() {

@@ -6,7 +6,6 @@ import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
-import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
 import io.culver.storage.embedded.FormatMarks;
@@ -16,8 +15,10 @@ import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -61,16 +62,31 @@ final class EmbeddedLogPositions implements LogPositions {
     @Override
     public boolean swap(
             Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
-        ByteBuffer row = ByteBuffer.allocate(2 * UUID_BYTES + 3 * Long.BYTES);
-        RowKeys.put(RowKeys.put(row, next.version()), next.turn())
-                .putLong(next.position().known().value())
-                .putLong(next.position().part())
-                .putLong(next.lastBase().value());
         return writeIf(
                 receiver,
                 account,
                 expected,
-                batch -> batch.put(ColumnFamily.DEFAULT, key(receiver, account), row.array()));
+                key -> database.write(batch -> batch.put(ColumnFamily.DEFAULT, key, value(next))));
+    }
+
+    /** The row is written with the commit, so both cost one sync. */
+    @Override
+    public boolean swapBeforeCommit(
+            Receiver receiver, AccountId account, Optional<UUID> expected, Stored next) {
+        return writeIf(
+                receiver,
+                account,
+                expected,
+                key -> database.putUnsynced(ColumnFamily.DEFAULT, key, value(next)));
+    }
+
+    private static byte[] value(Stored next) {
+        ByteBuffer row = ByteBuffer.allocate(2 * UUID_BYTES + 3 * Long.BYTES);
+        return RowKeys.put(RowKeys.put(row, next.version()), next.turn())
+                .putLong(next.position().known().value())
+                .putLong(next.position().part())
+                .putLong(next.lastBase().value())
+                .array();
     }
 
     @Override
@@ -79,18 +95,18 @@ final class EmbeddedLogPositions implements LogPositions {
                 receiver,
                 account,
                 Optional.of(expected),
-                batch -> batch.delete(ColumnFamily.DEFAULT, key(receiver, account)));
+                key -> database.write(batch -> batch.delete(ColumnFamily.DEFAULT, key)));
     }
 
     private boolean writeIf(
-            Receiver receiver, AccountId account, Optional<UUID> expected, Batch.Content change) {
+            Receiver receiver, AccountId account, Optional<UUID> expected, Consumer<byte[]> write) {
         return locks.locked(
                 account,
                 () -> {
                     if (!expected.equals(find(receiver, account).map(Stored::version))) {
                         return false;
                     }
-                    database.write(change);
+                    write.accept(key(receiver, account));
                     return true;
                 });
     }
@@ -119,18 +135,26 @@ final class EmbeddedLogPositions implements LogPositions {
             Receiver receiver, int firstSlice, int endSlice, Consumer<AccountId> visitor) {
         byte[] from = key(receiver, firstSlice, new UUID(0, 0));
         byte[] end = key(receiver, endSlice, new UUID(0, 0));
+        Set<AccountId> unwritten = new HashSet<>();
+        database.unwrittenKeys(ColumnFamily.DEFAULT, from, end)
+                .forEach(it -> unwritten.add(accountOf(it)));
+        unwritten.forEach(visitor);
         while (true) {
             List<byte[]> keys =
                     database.scan(ColumnFamily.DEFAULT, from, end, PAGE, (key, _) -> key);
-            for (byte[] key : keys) {
-                ByteBuffer id = ByteBuffer.wrap(key).position(key.length - UUID_BYTES);
-                visitor.accept(new AccountId(RowKeys.uuid(id)));
-            }
+            keys.stream()
+                    .map(EmbeddedLogPositions::accountOf)
+                    .filter(it -> !unwritten.contains(it))
+                    .forEach(visitor);
             if (keys.size() < PAGE) {
                 return;
             }
             from = Arrays.copyOf(keys.getLast(), keys.getLast().length + 1);
         }
+    }
+
+    private static AccountId accountOf(byte[] key) {
+        return new AccountId(RowKeys.uuid(ByteBuffer.wrap(key).position(key.length - UUID_BYTES)));
     }
 
     private static byte[] key(Receiver receiver, AccountId account) {
