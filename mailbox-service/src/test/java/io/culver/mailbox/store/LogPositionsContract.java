@@ -72,6 +72,8 @@ public abstract class LogPositionsContract {
             version = Optional.of(next.version());
         }
         assertTrue(positions().delete(FILTER, account, version.orElseThrow()));
+        assertFalse(
+                positions().list(FILTER, FILTER.sliceOf(account)::equals, 1_000).contains(account));
         assertEquals(Optional.empty(), positions().find(FILTER, account));
     }
 

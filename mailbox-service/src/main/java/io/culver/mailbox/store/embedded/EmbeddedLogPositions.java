@@ -13,13 +13,14 @@ import io.culver.storage.embedded.LockStripes;
 import io.culver.storage.embedded.RowKeys;
 import io.culver.storage.embedded.SmallTable;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -40,6 +41,12 @@ final class EmbeddedLogPositions implements LogPositions {
     private final FormatMarks marks;
     private final SharedPositionRows shared;
     private final LockStripes locks = new LockStripes();
+
+    /**
+     * The accounts with a row, of each receiver that was listed. A scan would step over all deleted
+     * rows each second, until RocksDB compacts them.
+     */
+    private final Map<Receiver, Set<AccountId>> listed = new ConcurrentHashMap<>();
 
     EmbeddedLogPositions(Database database, FormatMarks marks) {
         this.marks = marks;
@@ -107,6 +114,7 @@ final class EmbeddedLogPositions implements LogPositions {
                         return false;
                     }
                     write.accept(key(receiver, account));
+                    var _ = updateList(receiver, account);
                     return true;
                 });
     }
@@ -117,18 +125,36 @@ final class EmbeddedLogPositions implements LogPositions {
     }
 
     @Override
-    public List<AccountId> list(Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
-        List<AccountId> found = new ArrayList<>();
-        forEach(
-                receiver,
-                0,
-                receiver.sliceCount(),
-                it -> {
-                    if (found.size() < limit && slices.test(receiver.sliceOf(it))) {
-                        found.add(it);
-                    }
-                });
-        return found;
+    public synchronized List<AccountId> list(
+            Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        Set<AccountId> accounts = listed.get(receiver);
+        if (accounts == null) {
+            accounts = ConcurrentHashMap.newKeySet();
+            listed.put(receiver, accounts);
+            try {
+                forEach(
+                        receiver,
+                        0,
+                        receiver.sliceCount(),
+                        it -> locks.locked(it, () -> updateList(receiver, it)));
+            } catch (RuntimeException failure) {
+                listed.remove(receiver);
+                throw failure;
+            }
+        }
+        return accounts.stream()
+                .filter(it -> slices.test(receiver.sliceOf(it)))
+                .limit(limit)
+                .toList();
+    }
+
+    /** To be called with the account's lock. Returns whether the list has changed. */
+    private boolean updateList(Receiver receiver, AccountId account) {
+        Set<AccountId> accounts = listed.get(receiver);
+        return accounts != null
+                && (find(receiver, account).isPresent()
+                        ? accounts.add(account)
+                        : accounts.remove(account));
     }
 
     private void forEach(
