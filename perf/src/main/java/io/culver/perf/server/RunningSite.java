@@ -83,7 +83,7 @@ public interface RunningSite extends Closeable {
         for (SiteStatus it = run(new ShowSite());
                 it.leftOut() > 0 || it.complete().filter(now::isBefore).isEmpty();
                 it = run(new ShowSite())) {
-            if (now.plus(Duration.ofMinutes(60)).isBefore(Instant.now())) {
+            if (now.plus(Duration.ofMinutes(15)).isBefore(Instant.now())) {
                 throw new IllegalStateException("the standby does not catch up: " + it);
             }
             Thread.sleep(Duration.ofMillis(100));
