@@ -242,7 +242,7 @@ class ReceiversTest {
             assertEquals(Map.of(), hundredDeliveries.get());
             other.addOfLastRelease("old", "a.example", Optional.empty());
             assertEquals(
-                    Map.of("LogPositions.find", 100L, "LogPositions.swap", 100L),
+                    Map.of("LogPositions.find", 100L, "LogPositions.swapBeforeCommit", 100L),
                     hundredDeliveries.get());
         }
     }
