@@ -25,8 +25,9 @@
     @template.part.alarms(v, logins.alarms())
     <div class="card card-body">
         <dl class="facts">
+            @if(account.person().isPresent())<div><dt>${t.text("manage.person")}</dt><dd>${t.name(account.person().get())}</dd></div>@endif
             <div><dt>${t.text("account.state")}</dt><dd>${t.text(account.disabled() ? "account.disabled" : "account.enabled")}</dd></div>
-            <div><dt>${t.text("account.last-login")}</dt><dd>${account.lastLogin().map(t::name).orElse(t.say("account.never"))}</dd></div>
+            <div><dt>${t.text("account.last-login")}</dt><dd>${account.lastLogin().map(t::day).orElse(t.text("account.never"))}</dd></div>
             <div><dt>${t.text("security.factor")}</dt><dd>${t.text(factor.required() ? "page.on" : "page.off")}</dd></div>
             <div><dt>${t.text("account.retention")}</dt><dd>${t.span(account.retention())}</dd></div>
             @for(var it : List.of(Map.entry("usage.storage", account.storage()), Map.entry("usage.messages", account.messages()),
@@ -47,7 +48,7 @@
     @template.part.sessions(v, sessions)
     @template.part.card(v, "account.changes", content = @`
         @template.part.changes(v, changes)
-        <div class="card-footer"><a href="${v.link("/history")}">${t.text("account.all-changes")}</a></div>
+        <div class="card-footer"><a href="${v.link("/timeline/changes")}">${t.text("account.all-changes")}</a></div>
     `)
     @if(v.administers(ChangeQuota.class))
         @template.part.card(v, "page.administration", content = @`

@@ -1,50 +1,86 @@
 @import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
-@import io.culver.http.console.page.AccountsPage
+@import io.culver.http.console.page.AccountTable
 @import io.culver.http.console.page.Listing
+@import io.culver.http.console.page.SeveralAccounts
 @import io.culver.http.console.text.Words
 @import io.culver.node.account.AddAccounts
+@import io.culver.node.api.TextForms
+@import io.culver.node.listing.CountAccounts
 @import io.culver.node.listing.ListedAccount
 @param Visit v
 @param Words t
+@param AccountTable table = null
+@param CountAccounts.Counted total = null
 @param Listing<ListedAccount> accounts = null
-
+!{var mayChange = v.administers(AddAccounts.class);}
 @template.part.page(v, title = "accounts.title", content = @`
-    @if(v.administers(AddAccounts.class))
-        <p><a class="btn btn-primary" href="/accounts/add">${t.text("accounts.add")}</a></p>
+    @if(mayChange)
+        <p class="buttons">
+            <a class="btn btn-primary" href="/accounts/add">${t.text("accounts.add")}</a>
+            <a class="btn btn-outline-primary" href="/accounts/undelete">${t.text("accounts.undelete")}</a>
+        </p>
     @endif
-    <form class="card card-body" action="/accounts">
-        <div class="row align-items-end">
-            <div class="col-md">@template.part.choice(v, "filter", "accounts.filter", AccountsPage.Filter.values())</div>
+    <form class="card card-body" action="/accounts" role="search">
+        <div class="row gx-3 align-items-end">
+            <div class="col-md">@template.part.input(v, name = "q", label = "accounts.search", type = "search", value = v.form().entered("q"))</div>
+            <div class="col-md">@template.part.choice(v, "filter", "accounts.filter", AccountTable.Filter.values())</div>
             <div class="col-md">@template.part.input(v, name = "domain", label = "domains.name", value = v.form().entered("domain"))</div>
             <div class="col-md-auto mb-md-3"><button class="btn btn-outline-primary">${t.text("page.show")}</button></div>
         </div>
     </form>
     @if(accounts != null)
-        <div class="card">
-            <ul class="list-group list-group-flush">
+        <form class="card" method="post" action="${table.link("/accounts/several", table.order())}">
+            <div class="card-header entry">
+                <h2>${t.say(total.exact() ? "accounts.total" : "accounts.at-least", total.accounts())}</h2>
+                <a href="${table.link("/accounts/csv", table.order())}" download>${t.text("accounts.csv")}</a>
+            </div>
+            <table class="table accounts">
+                <thead>
+                <tr>
+                    @for(var order : AccountTable.Order.values())
+                        !{var title = t.text("accounts.order." + TextForms.format(order));}
+                        <th>
+                            @if(AccountTable.canSort(total) && order != table.order())<a href="${table.link("/accounts", order)}">${title}</a>@else${title}@endif
+                        </th>
+                    @endfor
+                </tr>
+                </thead>
+                <tbody>
                 @for(var it : accounts.entries())
-                    <li class="list-group-item entry">
-                        <div>
+                    <tr>
+                        <th scope="row">
+                            @if(mayChange)
+                                <input class="form-check-input me-2" type="checkbox" name="ticked" value="${it.account().value()}" aria-label="${t.plain(it.account())}">
+                            @endif
                             <a href="${Link.to("/account", "account", it.account())}">${t.name(it.account())}</a>
                             <div class="details">
-                                <span>${it.lastLogin().map(at -> t.say("devices.last-login", at)).orElse(t.say("accounts.no-login"))}</span>
+                                @if(it.person().isPresent())<span>${t.name(it.person().get())}</span>@endif
                                 @if(it.messages().isPresent())<span>${t.say("accounts.messages", it.messages().get().used())}</span>@endif
                                 @if(it.disabled())<span>${t.text("account.disabled")}</span>@endif
                             </div>
-                        </div>
-                        @if(it.storage().isPresent())
-                            <div class="usage">
-                                @template.part.usage(v, it.storage().get().used(), it.storage().get().limit(), true, "usage.storage")
-                            </div>
-                        @endif
-                    </li>
+                        </th>
+                        <td class="small">
+                            @if(it.storage().isPresent())@template.part.usage(v, it.storage().get().used(), it.storage().get().limit(), true, "usage.storage")@endif
+                        </td>
+                        <td class="small">${it.lastLogin().map(t::day).orElse(t.text("account.never"))}</td>
+                    </tr>
                 @endfor
-            </ul>
+                </tbody>
+            </table>
             @if(accounts.entries().isEmpty())
                 @template.part.empty(v, accounts.next().isPresent() ? "accounts.none-yet" : "accounts.none")
+            @elseif(mayChange)
+                <div class="card-footer">
+                    <div class="row gx-3 align-items-end">
+                        <div class="col-md">@template.part.choice(v, "what", "accounts.action", SeveralAccounts.Action.values())</div>
+                        <div class="col-md">@template.part.input(v, name = "storage", label = "accounts.quota")</div>
+                        <div class="col-md-auto mb-3"><button class="btn btn-outline-primary">${t.text("accounts.apply")}</button></div>
+                    </div>
+                </div>
             @endif
-            @template.part.more(v, accounts.next(), Link.to("/accounts", "filter", v.form().text("filter"), "domain", v.form().text("domain")))
-        </div>
+            @template.part.more(v, accounts.next(), table.link("/accounts", table.order()))
+        </form>
+        @if(!AccountTable.canSort(total))<p class="details">${t.text("accounts.unsorted")}</p>@endif
     @endif
 `)

@@ -4,9 +4,12 @@
 @import io.culver.node.access.AddAdministrator
 @import io.culver.node.access.ListAdministrators
 @import io.culver.node.access.RemoveAdministrator
+@import io.culver.node.api.Right
+@import java.util.List
 @param Visit v
 @param Words t
 @param ListAdministrators.Page page
+@param List<Right> rights
 
 @template.part.page(v, title = "administrators.title", lead = t.say("administrators.lead"), content = @`
     <div class="card">
@@ -20,6 +23,8 @@
                             @if(it.support())<span>${t.text("administrators.support")}</span>@endif
                             @if(it.readOnly())<span>${t.text("administrators.read-only")}</span>@endif
                             @if(it.readOnly() && it.content())<span>${t.text("administrators.content")}</span>@endif
+                            @for(var right : it.chosenRights())<span>${t.text("right", right)}</span>@endfor
+                            @if(!it.networks().isEmpty())<span>${t.say("app-passwords.networks", it.networks())}</span>@endif
                             @if(it.expires().isPresent())<span>${t.say("page.until", it.expires().get())}</span>@endif
                         </div>
                     </div>
@@ -39,6 +44,11 @@
                 @template.part.input(v, name = "expires", label = "page.expires", type = "date")
                 @template.part.check(v, "support", "administrators.is-support")
                 @template.part.check(v, "readOnly", "administrators.is-read-only")
+                <details class="mb-3">
+                    <summary class="mb-2">${t.text("administrators.chosen")}</summary>
+                    @for(var it : rights)@template.part.check(v, Words.key("right", it), Words.key("right", it))@endfor
+                    @template.part.input(v, name = "networks", label = "administrators.networks")
+                </details>
                 <button class="btn btn-primary">${t.text("page.add")}</button>
             </form>
         `)

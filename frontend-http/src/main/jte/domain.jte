@@ -2,12 +2,16 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Amounts
 @import io.culver.http.console.text.Words
+@import io.culver.model.LoginName
 @import io.culver.node.domain.ChangeDomain
 @import io.culver.node.domain.RemoveDomain
 @import io.culver.node.domain.ShowDomain
+@import io.culver.node.domain.ShowDomainAudit
+@import java.util.List
 @param Visit v
 @param Words t
 @param ShowDomain.Shown shown
+@param List<LoginName> support
 
 !{var domain = shown.domain();}
 @template.part.page(v, title = "domains.name", lead = t.name(domain.domain()), content = @`
@@ -33,7 +37,10 @@
         @if(domain.counting())
             @template.part.empty(v, "domain.counting")
         @endif
-        <div class="card-footer"><a href="${Link.to("/accounts", "domain", domain.domain())}">${t.text("domain.accounts")}</a></div>
+        <div class="card-footer buttons column-gap-4">
+            <a href="${Link.to("/accounts", "domain", domain.domain())}">${t.text("domain.accounts")}</a>
+            @if(v.administers(ShowDomainAudit.class))<a href="${Link.to("/domains/audit", "domain", domain.domain())}">${t.text("domain.audit")}</a>@endif
+        </div>
     </div>
     @if(v.administers(ChangeDomain.class))
         @template.part.card(v, "domain.settings", content = @`
@@ -66,5 +73,7 @@
                 <div class="card-footer">@template.part.button(v, Link.to("/domains/remove", "domain", domain.domain()), "domain.remove")</div>
             @endif
         `)
+        @template.part.support(v, domain.domain(), support)
+        @template.part.brand(v, domain.domain(), shown.brand())
     @endif
 `)

@@ -10,11 +10,14 @@
     @if(ended.isPresent())
         <div class="alert alert-warning" role="alert">${t.text(ended.get())}</div>
     @endif
+    @if(v.look().singleSignOn())
+        <p><a class="btn btn-primary w-100" href="${Link.to("/login/sso", "next", next)}">${t.text("login.sso")}</a></p>
+    @endif
     <form class="card card-body" method="post" action="${Link.to("/login", "next", next)}">
         @template.part.input(v, name = "name", label = "login.name", required = true, autocomplete = "username")
         @template.part.input(v, name = "password", label = "login.password", type = "password", required = true,
             autocomplete = "current-password")
-        @template.part.input(v, name = "code", label = "login.code", autocomplete = "one-time-code", inputmode = "numeric")
+        @template.part.input(v, name = "code", label = "login.code", autocomplete = "one-time-code")
         <button class="btn btn-primary">${t.text("login.submit")}</button>
     </form>
     <details open="${v.request().path().equals("/login/token")}">

@@ -9,7 +9,7 @@
 @param ComparePast.Comparison past = null
 
 @template.part.page(v, title = "past.title", lead = t.say("past.lead"), content = @`
-    <form class="card card-body" action="/past">
+    <form class="card card-body" action="/timeline/past">
         @template.part.account(v)
         @template.part.moment(v, "at", "past.at", at)
         @if(past != null)
@@ -18,7 +18,7 @@
     </form>
     @if(past != null)
         <div class="card">
-            <table class="table">
+            <table class="table past">
                 <thead>
                     <tr>
                         <th>${t.text("past.folder")}</th><th class="count">${t.text("past.then")}</th><th class="count">${t.text("past.now")}</th>
@@ -28,7 +28,7 @@
                 <tbody>
                     @for(var it : past.mailboxes())
                         !{var hadMail = it.messagesThen().orElse(0L) > 0;}
-                        !{var hasLost = it.messagesThen().orElse(-1L) > it.messagesNow().orElse(-1L);}
+                        !{var hasLost = it.messagesThen().isPresent() && (it.messagesNow().isEmpty() || it.gone().orElse(1L) > 0);}
                         <tr>
                             <th scope="row">
                                 ${t.name(it.name())}
@@ -39,12 +39,12 @@
                             <td>
                                 <div class="buttons justify-content-end">
                                     @if(hadMail)
-                                        <a class="btn btn-sm btn-outline-primary" href="${v.link("/past/messages", "mailbox", it.name(), "at", at)}">
+                                        <a class="btn btn-sm btn-outline-primary" href="${v.link("/timeline/past/messages", "mailbox", it.name(), "at", at)}">
                                             ${t.text("past.look")}@template.part.about(v, t.plain(it.name()))
                                         </a>
                                     @endif
-                                    @if((hadMail || hasLost) && v.may(RestoreMailboxes.class))
-                                        <a class="btn btn-sm btn-outline-primary" href="${v.link("/past/restore", "mailbox", it.name(), "at", at)}">
+                                    @if(hasLost && v.may(RestoreMailboxes.class))
+                                        <a class="btn btn-sm btn-outline-primary" href="${v.link("/timeline/past/restore", "mailbox", it.name(), "at", at)}">
                                             ${t.text("past.restore")} …@template.part.about(v, t.plain(it.name()))
                                         </a>
                                     @endif
@@ -55,7 +55,7 @@
                 </tbody>
             </table>
             @if(v.may(RestoreMailboxes.class))
-                <div class="card-footer"><a href="${v.link("/past/restore", "at", at)}">${t.text("past.restore-all")}</a></div>
+                <div class="card-footer"><a href="${v.link("/timeline/past/restore", "at", at)}">${t.text("past.restore-all")}</a></div>
             @endif
         </div>
     @endif

@@ -10,5 +10,5 @@
 
 @template.part.page(v, title = "past.preview", lead = t.say("past.preview.lead", restore.at()), content = @`
     @template.part.plan(v, plan, isShown, v.may(RestoreMailboxes.class),
-        v.action("/past/restore", "mailbox", restore.mailbox(), "at", restore.at()), "past.restore", v.link("/past", "at", restore.at()))
+        v.action("/timeline/past/restore", "mailbox", restore.mailbox(), "at", restore.at()), "past.restore", v.link("/timeline/past", "at", restore.at()))
 `)

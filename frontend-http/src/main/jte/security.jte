@@ -1,6 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.node.account.SetPassword
+@import io.culver.node.api.Caller
 @import io.culver.node.login.RemoveSecondFactor
 @import io.culver.node.login.ShowSecondFactor
 @param Visit v
@@ -17,17 +18,18 @@
                     <summary class="mb-2">${t.text(v.isOwn() ? "security.turn-off" : "security.reset")}</summary>
                     <form class="narrow" method="post" action="${v.action("/security/remove")}">
                         @if(v.isOwn())
+                            <input type="hidden" name="confirmed" value="yes">
                             @template.part.input(v, name = "password", label = "login.password", type = "password", required = true,
                                 autocomplete = "current-password")
                             @template.part.input(v, name = "last-code", label = "security.code", required = factor.codes(),
-                                autocomplete = "one-time-code", inputmode = "numeric")
+                                autocomplete = "one-time-code")
                         @else
                             <p>${t.text("security.reset.warning")}</p>
                         @endif
                         <button class="btn btn-outline-danger">${t.text("security.remove")}</button>
                     </form>
                 </details>
-            @elseif(v.isOwn())
+            @elseif(v.isOwn() && v.proof() == Caller.Proof.PASSWORD)
                 <form method="post" action="${v.action("/security/begin")}">
                     <button class="btn btn-primary">${t.text("security.begin")}</button>
                 </form>
@@ -43,8 +45,7 @@
                             autocomplete = "current-password")
                     @endif
                     @if(v.isOwn() && factor.codes())
-                        @template.part.input(v, name = "code", label = "security.code", required = true, autocomplete = "one-time-code",
-                            inputmode = "numeric")
+                        @template.part.input(v, name = "code", label = "security.code", required = true, autocomplete = "one-time-code")
                     @endif
                     @template.part.input(v, name = "new", label = "security.new", type = "password", required = true, autocomplete = "new-password")
                     @template.part.input(v, name = "repeated", label = "security.repeated", type = "password", required = true,

@@ -1,18 +1,15 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.past.FindMessages
 @import io.culver.node.past.ShowStory
-@import java.util.List
 @param Visit v
 @param Words t
 @param boolean isShown
-@param FindMessages.Found found = null
-@param List<ShowStory.Story> stories = List.of()
+@param ShowStory.Stories told
 
 !{var sentences = new Sentences(t);}
 @template.part.page(v, title = "story.title", lead = t.say("story.lead"), content = @`
-    @for(var story : stories)
+    @for(var story : told.messages())
         <section class="card">
             <div class="card-header">
                 <h2>${sentences.subject(story.subject(), isShown)}</h2>
@@ -35,32 +32,14 @@
             </div>
             <div class="card-footer">
                 @if(story.mailboxes().isEmpty())
-                    ${t.text("story.nowhere")} <a href="${v.link("/missing")}">${t.text("missing.title")}</a>
+                    ${t.text("story.nowhere")} <a href="${v.link("/timeline")}">${t.text("timeline.title")}</a>
                 @else
                     ${t.say("story.now", story.mailboxes())}
                 @endif
             </div>
         </section>
     @endfor
-    @template.part.search(v, "/story", isShown ? "story.search" : "story.search-id")
-    @if(found != null)
-        <div class="card">
-            <ul class="list-group list-group-flush">
-                @for(var it : found.messages())
-                    <li class="list-group-item">
-                        <a href="${v.link("/story", "message", it.emailId())}">${sentences.subject(it.subject(), isShown)}</a>
-                        <div class="details">
-                            @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
-                            @if(it.sent().isPresent())<span>${t.name(it.sent().get())}</span>@endif
-                        </div>
-                    </li>
-                @endfor
-            </ul>
-            @if(!found.complete())
-                @template.part.empty(v, "story.incomplete")
-            @elseif(found.messages().isEmpty())
-                @template.part.empty(v, "story.none")
-            @endif
-        </div>
+    @if(!told.undelivered().isEmpty())
+        @template.part.card(v, "undelivered.title", content = @`@template.part.undelivered(v, told.undelivered(), isShown)`)
     @endif
 `)

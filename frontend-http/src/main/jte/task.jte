@@ -1,18 +1,24 @@
 @import io.culver.http.console.frame.Failure
+@import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.TasksPage
 @import io.culver.http.console.text.Words
 @import io.culver.node.account.AddAccounts
-@import io.culver.node.past.ListMissing
 @import io.culver.node.past.Recovery
+@import io.culver.node.past.ShowTimeline
+@import io.culver.node.past.UndoRow
 @import io.culver.node.task.Task
 @import io.culver.node.task.TaskState
+@import io.culver.node.transfer.ExportMail
+@import io.culver.node.transfer.Imported
 @param Visit v
 @param Words t
 @param Task task
 @param boolean isPreview
 @param Recovery recovery = null
 @param AddAccounts.Added added = null
+@param Imported imported = null
+@param ExportMail.Exported exported = null
 @param Failure failure = null
 
 !{var started = t.say("task.started", task.created(), task.startedBy().map(t::name).orElse(t.say("task.operator")));}
@@ -39,12 +45,27 @@
     @elseif(task.state() == TaskState.CANCELLED)
         <div class="alert alert-warning" role="status">${t.text("task.cancelled")}</div>
     @elseif(recovery != null && recovery.mailboxes().isEmpty())
-        <div class="alert alert-info" role="status">${t.text("recovery.done.nothing")}</div>
+        <div class="alert alert-info" role="status">${recovery.kept() > 0 ? t.say("recovery.kept", recovery.kept()) : t.say("recovery.done.nothing")}</div>
     @elseif(recovery != null)
         <div class="alert alert-success" role="status">
             ${recovery.messages() == 0 ? t.say("recovery.done.changes") : t.say("recovery.done", recovery.messages())}
         </div>
-        <div class="card">@template.part.recovery(v, recovery)</div>
+        <div class="card">
+            @template.part.recovery(v, recovery)
+            @if(recovery.undo().isPresent() && task.account().isPresent() && v.may(UndoRow.class))
+                <div class="card-footer">
+                    @template.part.button(v, action = Link.to("/timeline/undo", "account", task.account(), "row", recovery.undo()),
+                        label = "timeline.undo-result", kind = "outline-primary")
+                </div>
+            @endif
+        </div>
+    @elseif(imported != null)
+        <div class="alert alert-success" role="status">${t.say("task.imported", imported.imported())}</div>
+        @template.part.problems(v, imported.problems())
+    @elseif(exported != null)
+        <div class="alert alert-success" role="status">${t.say("task.exported", exported.messages())}</div>
+        @template.part.problems(v, exported.problems())
+        <p><a class="btn btn-primary" href="${Link.to("/tasks/download", "task", task.task())}" download>${t.text("task.download")}</a></p>
     @elseif(added != null)
         @template.part.added(v, task.task(), added, isPreview)
     @else
@@ -53,7 +74,7 @@
             <div class="card card-body font-monospace small" lang="en">${t.name(task.result().get().text())}</div>
         @endif
     @endif
-    @if(task.state().hasEnded() && task.account().isPresent() && v.may(ListMissing.class) && v.otherAccount().or(v::ownAccount).isPresent())
-        <p><a href="${v.link("/missing")}">${t.text("task.more-missing")}</a></p>
+    @if(task.state().hasEnded() && task.account().isPresent() && v.may(ShowTimeline.class) && v.otherAccount().or(v::ownAccount).isPresent())
+        <p><a href="${v.link("/timeline")}">${t.text("task.more-missing")}</a></p>
     @endif
 `)

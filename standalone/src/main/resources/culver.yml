@@ -73,6 +73,31 @@ culver:
     # Private networks in which HTTP callers may name a receiver of events or a server to import from,
     # comma-separated. Loopback counts as a private network. Set this key on the mailbox nodes.
     private-targets: ""
+    # The retentions that an administrator of only some domains may give to an account. Set these keys on the
+    # mailbox nodes.
+    shortest-retention: 0d
+    longest-retention: 36525d
+
+  # What the mailbox nodes do for the console. See docs/operating/console.md.
+  console:
+    # The address at which users reach the console, such as `https://mail.example.org`. Notices of a loss, login
+    # links and single sign-on need it.
+    address: ""
+    # A user gets a notice in INBOX if a device deletes this many messages of one folder at a time. 0 turns
+    # notices off.
+    notice-from: 100
+    # The language of notices: `en` or `de`.
+    notice-language: en
+    # Whether administrators and support have their rights in the console only after a login with a second
+    # factor. Tokens then work only for the HTTP API.
+    administrators-need-second-factor: false
+    # For single sign-on, the console's client at the provider of `culver.oidc.issuer`: its id, and a file with
+    # its secret, if it has one.
+    client-id: ""
+    client-secret-file: ""
+    # The scopes that it requests beside `openid`, comma-separated. They must bring the claims of
+    # `culver.oidc.user-claim` and `culver.oidc.groups-claim`.
+    scope: email
 
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,

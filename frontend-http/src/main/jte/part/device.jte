@@ -1,11 +1,7 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.http.console.page.UndoPage
 @import io.culver.node.login.Device
-@import io.culver.node.login.RevokeAppPassword
 @import io.culver.node.past.ListActivity
-@import io.culver.node.past.Undo
-@import java.util.Optional
 @param Visit v
 @param Device logins
 @param ListActivity.Device changes
@@ -21,7 +17,7 @@
             @if(logins != null)
                 <span>${sentences.credential(logins.credential(), logins.appPassword())}</span>
                 <span>${sentences.place(logins.address(), logins.country())}</span>
-                <span>${t.say("devices.last-login", logins.last())}</span>
+                <span>${t.say("devices.last-login", t.day(logins.last()))}</span>
             @elseif(changes.by().guest())
                 <span>${sentences.author(changes.by())}</span>
             @else
@@ -39,15 +35,6 @@
                 @endif
                 @if(changes.mailboxes() > 0)<span>${t.say("devices.mailboxes", changes.mailboxes())}</span>@endif
             </div>
-        @endif
-    </div>
-    <div class="buttons">
-        !{var undo = Optional.ofNullable(changes).flatMap(it -> UndoPage.link(v, it));}
-        @if(undo.isPresent() && v.may(Undo.class))
-            <a class="btn btn-sm btn-outline-primary" href="${undo.get()}">${t.text("undo.submit")} …@template.part.about(v, program)</a>
-        @endif
-        @if(logins != null && logins.appPassword().isPresent() && v.may(RevokeAppPassword.class))
-            @template.part.button(v, v.action("/app-passwords/revoke", "revoked", logins.appPassword()), "devices.remove", program)
         @endif
     </div>
 </li>

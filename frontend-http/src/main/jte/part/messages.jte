@@ -1,6 +1,5 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.page.Sentences
-@import io.culver.node.past.BringBack
 @import io.culver.node.past.ListedMessage
 @import java.util.List
 @param Visit v
@@ -13,16 +12,12 @@
     @for(var it : messages)
         <li class="list-group-item entry">
             <div>
-                <a href="${v.link("/story", "message", it.emailId())}">${sentences.subject(it.subject(), isShown)}</a>
+                <a href="${v.link("/timeline/story", "message", it.emailId())}">${sentences.subject(it.subject(), isShown)}</a>
                 <div class="details">
                     @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
                     <span>${t.name(it.received())}</span><span>${t.size(it.size())}</span>
                 </div>
             </div>
-            @if(v.form().has("loss") && v.may(BringBack.class) && v.request().path().endsWith("/messages"))
-                <a class="btn btn-sm btn-outline-primary"
-                   href="${v.link("/missing/look", "loss", v.form().entered("loss"), "message", it.emailId())}">${t.text("messages.only-this")}</a>
-            @endif
         </li>
     @endfor
 </ul>

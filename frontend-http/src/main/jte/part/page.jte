@@ -1,7 +1,10 @@
 @import gg.jte.Content
 @import io.culver.http.console.frame.Assets
 @import io.culver.http.console.frame.Cookie
+@import io.culver.http.console.frame.Link
 @import io.culver.http.console.frame.Visit
+@import io.culver.node.access.ShowCaller
+@import io.culver.node.domain.Brands
 @param Visit v
 @param String title
 @param Content lead = null
@@ -10,16 +13,21 @@
 
 !{var t = v.words();}
 <%-- The frame of every page. title: the key of its text. --%>
+!{var brand = v.look().brand();}
+!{var name = t.plain(brand.flatMap(Brands.Brand::name).orElse("Culver"));}
 <!DOCTYPE html>
 <html lang="${t.language().tag()}" data-bs-theme="${v.preferences().theme().orElse(null)}"
       data-zone-cookie="${Cookie.BROWSER_ZONE.nameFor(v.request())}">
 <head>
     <meta charset="utf-8">
     <meta name="viewport" content="width=device-width, initial-scale=1">
-    <title>${t.text(title)} · Culver</title>
+    <title>${t.text(title)} · ${name}</title>
     <link rel="icon" href="${Assets.link("icon.svg")}">
     <link rel="stylesheet" href="${Assets.link("bootstrap.css")}">
     <link rel="stylesheet" href="${Assets.link("console.css")}">
+    @if(brand.flatMap(Brands.Brand::colour).isPresent())
+        <link rel="stylesheet" href="${Assets.linkOfColour(brand.get().colour().get())}">
+    @endif
     <script src="${Assets.link("console.js")}"></script>
     @if(isRefreshed)
         <noscript><meta http-equiv="refresh" content="3"></noscript>
@@ -32,7 +40,10 @@
         <div class="px-3 py-2" hidden>${t.text("page.busy")}<progress aria-label="${t.text("page.busy")}"></progress></div>
     </div>
     <div class="frame mx-auto px-3 py-2 d-flex flex-wrap align-items-center column-gap-3 row-gap-1">
-        <a class="brand me-auto" href="/">Culver</a>
+        <a class="brand me-auto" href="/">
+            @if(brand.flatMap(Brands.Brand::logo).isPresent())<img src="${Link.to("/login/logo", "v", brand.get().logo())}" alt="">@endif
+            <bdi>${name}</bdi>
+        </a>
         @if(v.caller().isPresent())
             <span class="details d-none d-sm-inline">${v.caller().get().name().map(t::name).orElse(null)}</span>
         @endif
@@ -65,6 +76,7 @@
         @elseif(v.notice().isPresent())
             <div class="alert alert-success" role="status">${t.text(v.notice().get())}</div>
         @endif
+        @if(v.caller().filter(ShowCaller.Shown::withheld).isPresent())<p class="alert alert-info">${t.text("page.withheld")}</p>@endif
         ${content}
         @if(v.caller().isPresent())
             <p class="details mt-4 mb-0">${t.say("page.zone", t.zone())}</p>

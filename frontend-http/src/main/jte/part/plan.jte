@@ -9,10 +9,9 @@
 @param String action
 @param String label
 @param String back
-@param String all = null
 
 !{var t = v.words();}
-<%-- A preview, with the button that carries it out. all: the link to all of its messages. --%>
+<%-- A preview, with the button that carries it out. --%>
 @for(var it : plan.shortages())
     !{var isSize = it.resource() == QuotaResource.STORAGE;}
     <div class="alert alert-warning" role="alert">
@@ -36,8 +35,5 @@
 @if(!plan.examples().isEmpty())
     @template.part.card(v, title = plan.examples().size() < plan.messages() ? "recovery.some" : "recovery.all", content = @`
         @template.part.messages(v, plan.examples(), isShown)
-        @if(all != null && plan.messages() > 1)
-            <div class="card-footer"><a href="${all}">${t.text("recovery.show-all")}</a></div>
-        @endif
     `)
 @endif

@@ -5,7 +5,6 @@
 
 !{var t = v.words();}
 <form class="card card-body" action="${path}" role="search">
-    @if(!path.equals("/people"))@template.part.account(v)@endif
     @template.part.input(v, name = "q", label = label, type = "search", value = v.form().entered("q"), required = true)
     <div><button class="btn btn-primary">${t.text("page.search")}</button></div>
 </form>

@@ -16,7 +16,7 @@
                     <div class="details"><span>${t.name(it.address())}</span><span>${t.say("sessions.since", it.since())}</span></div>
                 </div>
                 @if(v.may(EndSessions.class))
-                    @template.part.button(v, v.action("/devices/end", "session", it.id()), "sessions.end",
+                    @template.part.button(v, v.action("/safety/end", "session", it.id()), "sessions.end",
                         sentences.programName(it.program()))
                 @endif
             </li>
@@ -28,6 +28,6 @@
         @template.part.empty(v, "sessions.none")
     @endif
     @if(open.sessions().size() > 1 && v.may(EndSessions.class))
-        <div class="card-footer">@template.part.button(v, v.action("/devices/end"), "sessions.end-all")</div>
+        <div class="card-footer">@template.part.button(v, v.action("/safety/end"), "sessions.end-all")</div>
     @endif
 `)

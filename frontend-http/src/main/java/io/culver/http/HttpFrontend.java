@@ -17,10 +17,14 @@ import io.culver.node.grpc.OperationsClient;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,8 +42,7 @@ public final class HttpFrontend implements Site {
 
     /** Limits each token to this many calls a second. */
     public HttpFrontend(Nodes mailbox, int callsPerSecond, Clock clock, MeterRegistry meters) {
-        Backend backend =
-                (request, token) -> OperationsClient.of(mailbox::ofKey, token, request.client());
+        var backend = new OwnProcess(mailbox, meters);
         this.api = new Api(backend, callsPerSecond, clock);
         this.console = new Console(backend, clock);
         this.pages = new CallRates(HttpLimits.PAGES_PER_SECOND, clock);
@@ -90,6 +93,30 @@ public final class HttpFrontend implements Site {
                     : fault(e);
         } catch (RuntimeException e) {
             return fault(e);
+        }
+    }
+
+    private record OwnProcess(Nodes mailbox, MeterRegistry meters) implements Backend {
+        @Override
+        public OperationsClient client(Request request, Optional<String> token) {
+            return OperationsClient.of(mailbox::ofKey, token, request.client());
+        }
+
+        @Override
+        public Map<String, Duration> certificates() {
+            Map<String, Duration> all = new TreeMap<>();
+            Map.of(
+                            "clients",
+                            "imap_certificate_remaining_seconds",
+                            "nodes",
+                            "culver_services_certificate_remaining_seconds")
+                    .forEach((name, metric) ->
+                            meters.find(metric).gauges().stream()
+                                    .mapToDouble(Gauge::value)
+                                    .filter(Double::isFinite)
+                                    .min()
+                                    .ifPresent(it -> all.put(name, Duration.ofSeconds((long) it))));
+            return all;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.culver.mime;
 
+import io.culver.model.Address;
 import io.culver.model.RawText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -181,5 +182,18 @@ public final class EncodedWords {
         var octets = new OctetBuffer(encoded.length());
         PercentCode.decode(encoded.replace('_', ' '), '=', octets);
         return octets.toArray();
+    }
+
+    /** An address as people read it, such as {@code Ada <ada@example.org>}. */
+    public static String readable(Address address) {
+        return switch (address) {
+            case Address.Group group -> decode(group.name());
+            case Address.Mailbox it -> {
+                String mailbox =
+                        it.local().map(EncodedWords::decode).orElse("")
+                                + it.domain().map(domain -> "@" + decode(domain)).orElse("");
+                yield it.name().map(name -> decode(name) + " <" + mailbox + ">").orElse(mailbox);
+            }
+        };
     }
 }

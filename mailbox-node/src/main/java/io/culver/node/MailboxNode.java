@@ -13,6 +13,7 @@ import io.culver.node.api.Commands;
 import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
+import io.culver.node.attention.AttentionTopic;
 import io.culver.node.backup.BackupTopic;
 import io.culver.node.backup.Renewals;
 import io.culver.node.backup.StoreStart;
@@ -29,6 +30,7 @@ import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
 import io.culver.node.login.LoginTopic;
 import io.culver.node.mailbox.MailboxTopic;
+import io.culver.node.notice.NoticeTopic;
 import io.culver.node.objects.ObjectStorage;
 import io.culver.node.objects.ObjectsTopic;
 import io.culver.node.objects.access.ObjectsConfig;
@@ -74,9 +76,13 @@ public final class MailboxNode implements AutoCloseable {
                     topic(TransferTopic.COMMANDS, it -> it.transfers),
                     topic(SiteTopic.COMMANDS, it -> it.sites),
                     topic(AccountTopic.COMMANDS, MailboxNode::newAccountTopic),
+                    topic(DomainTopic.COMMANDS, it -> it.domains),
+                    topic(AttentionTopic.COMMANDS, it -> AttentionTopic.of(it.core)),
                     topic(
-                            DomainTopic.COMMANDS,
-                            it -> DomainTopic.of(it.core, it.access, it.events.receivers())),
+                            Commands.none(),
+                            it ->
+                                    new NoticeTopic(
+                                            it.core, it.past.timelines(), it.settings.notices())),
                     topic(GroupTopic.COMMANDS, it -> GroupTopic.of(it.core, it.access.access())),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
@@ -124,6 +130,7 @@ public final class MailboxNode implements AutoCloseable {
     private final ListingTopic listing;
     private final TransferTopic transfers;
     private final SiteTopic sites;
+    private final DomainTopic domains;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
 
@@ -165,9 +172,14 @@ public final class MailboxNode implements AutoCloseable {
         events = EventTopic.of(core, settings.outside(), walks.accounts());
         access =
                 AccessTopic.of(
-                        core, events, it -> consent.until(it).isPresent(), settings.throttle());
+                        core,
+                        events,
+                        it -> consent.until(it).isPresent(),
+                        settings.throttle(),
+                        settings.console());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
+        domains = DomainTopic.of(core, access, events.receivers(), files.files());
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
         listing = ListingTopic.of(core, access, walks.accounts().jobs());
@@ -240,7 +252,8 @@ public final class MailboxNode implements AutoCloseable {
                 expiry.expiry(),
                 transfers,
                 settings.passwordRules(),
-                walks.accounts());
+                walks.accounts(),
+                settings.retentions());
     }
 
     private SieveTopic newSieveTopic() {
@@ -299,7 +312,13 @@ public final class MailboxNode implements AutoCloseable {
 
     private OperationsGrpcService operations() {
         return new OperationsGrpcService(
-                dispatcher, access, files.files(), tasks, core.node().streaming());
+                dispatcher,
+                access,
+                files.files(),
+                tasks,
+                core.node().streaming(),
+                listing.ids(),
+                domains.audit());
     }
 
     /** Starts the work in the background. To be called once the node's own services respond. */

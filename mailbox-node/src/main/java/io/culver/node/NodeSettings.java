@@ -1,9 +1,12 @@
 package io.culver.node;
 
 import io.culver.model.login.ThrottleLimits;
+import io.culver.node.access.ConsoleConfig;
 import io.culver.node.account.PasswordRules;
+import io.culver.node.account.RetentionRange;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.expiry.ExpiryPeriods;
+import io.culver.node.notice.NoticeConfig;
 import io.culver.node.sieve.RelaySetting;
 import io.culver.node.site.link.SiteConfig;
 import io.culver.node.spam.SpamFilter;
@@ -27,7 +30,10 @@ public record NodeSettings(
         PasswordRules passwordRules,
         SieveLanguage sieve,
         RelaySetting relay,
-        SiteConfig site) {
+        SiteConfig site,
+        ConsoleConfig console,
+        Optional<NoticeConfig> notices,
+        RetentionRange retentions) {
     /** Without expiry, a spam filter and a relay. */
     public static final NodeSettings STANDARD =
             new NodeSettings(
@@ -38,5 +44,8 @@ public record NodeSettings(
                     PasswordRules.STANDARD,
                     new SieveLanguage(),
                     new RelaySetting(false),
-                    SiteConfig.NONE);
+                    SiteConfig.NONE,
+                    ConsoleConfig.STANDARD,
+                    Optional.empty(),
+                    RetentionRange.ANY);
 }

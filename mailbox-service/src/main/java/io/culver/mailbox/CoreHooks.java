@@ -2,9 +2,11 @@ package io.culver.mailbox;
 
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
+import io.culver.model.Undelivered;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -14,6 +16,8 @@ import java.util.function.Predicate;
 public final class CoreHooks {
     private final List<LogReceiver> receivers = new CopyOnWriteArrayList<>();
     private final List<Predicate<AccountId>> sweepers = new CopyOnWriteArrayList<>();
+
+    private volatile BiConsumer<AccountId, Undelivered> undelivered = (_, _) -> {};
 
     CoreHooks() {}
 
@@ -27,6 +31,14 @@ public final class CoreHooks {
      */
     public void onSweep(Predicate<AccountId> sweeper) {
         sweepers.add(sweeper);
+    }
+
+    public void onUndelivered(BiConsumer<AccountId, Undelivered> recorder) {
+        undelivered = recorder;
+    }
+
+    void undelivered(AccountId account, Undelivered mail) {
+        undelivered.accept(account, mail);
     }
 
     LogReceiver.Ended beforeCommit(AccountId account, List<LogReceiver.Decided> entries) {

@@ -98,12 +98,16 @@ public record MailParts(
     }
 
     List<BindableService> services(
-            NodeEnvironment node, MailboxServiceConfig config, Groups groups, Watches watches) {
+            NodeEnvironment node,
+            MailboxServiceConfig config,
+            Groups groups,
+            Watches watches,
+            CoreHooks hooks) {
         ExecutorService threads = node.threads().calls();
         var shared = new SharedListing(owners, node.peers()::belongsElsewhere, threads);
         return List.of(
                 new MailboxesGrpcService(owners, identifiers, shared),
-                new FiltersGrpcService(owners, node.clock()),
+                new FiltersGrpcService(owners, hooks::undelivered, node.clock()),
                 new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
                 new QuotasGrpcService(owners),
                 new MessagesGrpcService(owners, groups, messages(node, config), node.streaming()),

@@ -123,7 +123,8 @@ public final class MailboxService implements AutoCloseable {
         mail = MailParts.of(node, store, accounts, owners, textSearch, indexCopies);
 
         var all =
-                new ArrayList<>(mail.services(node, config, accounts.accounts().groups(), watches));
+                new ArrayList<>(
+                        mail.services(node, config, accounts.accounts().groups(), watches, hooks));
         all.addAll(accounts.forNodes());
         all.add(
                 new SweepingGrpcService(

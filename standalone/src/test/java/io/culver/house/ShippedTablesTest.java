@@ -17,6 +17,8 @@ class ShippedTablesTest {
                     "account_log, message_meta, blob_chunk, login, deleted_account, credential, login_history, shared_with, uidl, retention, expiry, log_position, event_position, registry",
                     "access-XYZ, administrator, administrator-account, administrators-of @DOMAIN 0, moved-XYZ",
                     "domains, domain DOMAIN, domain-member ACCOUNT, domain-names PART DOMAIN, domain-index, domain-quotas",
+                    "domain-audit @DOMAIN, domain-brand @DOMAIN, journal-pages RECEIVER, journal-sent RECEIVER, journal-receivers PART",
+                    "people LETTERS PART, people-of @DOMAIN PART, person-XYZ",
                     "groups PART, groups-of @DOMAIN 0, receiver, receivers-of @DOMAIN, receiver-domains PART");
 
     /** Of the manifests, the one with the scripts for all users is shipped. */
@@ -28,6 +30,7 @@ class ShippedTablesTest {
             names(
                     "grant_key, session_end, home, schema_version, console/ACCOUNT, file, file/SLICE, files-of CALLER",
                     "import-source, import-source/SLICE, receiver-error, receiver-error @DOMAIN, restored-XYZ, store",
+                    "alarms @DOMAIN, login-link-XYZ, notice-XYZ, undelivered/SLICE, undelivered-to ACCOUNT",
                     "task, task-NUMBER, tasks-of ACCOUNT, task-node",
                     "site, site-passes, site-left-out/PART, site-key-XYZ, site-used-XYZ, site-rescued-XYZ");
 

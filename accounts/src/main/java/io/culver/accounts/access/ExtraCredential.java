@@ -2,6 +2,7 @@ package io.culver.accounts.access;
 
 import io.culver.model.Octets;
 import io.culver.model.login.AppPassword;
+import java.util.List;
 
 /** A credential that an account has besides its password. */
 public sealed interface ExtraCredential {
@@ -30,8 +31,10 @@ public sealed interface ExtraCredential {
      *
      * @param seed of one-time codes that may follow the password; empty if there are none
      * @param lastStep the time step of the last code that was accepted
+     * @param recoveryCodes the SHA-256 of each that is unused
      */
-    record SecondFactor(Octets seed, long lastStep) implements ExtraCredential {
+    record SecondFactor(Octets seed, long lastStep, List<Octets> recoveryCodes)
+            implements ExtraCredential {
         public static final String ID = "second-factor";
 
         @Override

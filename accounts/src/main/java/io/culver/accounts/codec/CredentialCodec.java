@@ -35,7 +35,11 @@ public final class CredentialCodec {
                     message.setSecondFactor(
                             CredentialProto.SecondFactor.newBuilder()
                                     .setTotpSeed(OctetsCodec.encode(factor.seed()))
-                                    .setLastStep(factor.lastStep()));
+                                    .setLastStep(factor.lastStep())
+                                    .addAllRecoveryCodes(
+                                            factor.recoveryCodes().stream()
+                                                    .map(OctetsCodec::encode)
+                                                    .toList()));
             case ScramKeys scram ->
                     message.setScramKeys(
                             CredentialProto.ScramKeys.newBuilder()
@@ -70,7 +74,11 @@ public final class CredentialCodec {
                 CredentialProto.SecondFactor factor = message.getSecondFactor();
                 yield Optional.of(
                         new SecondFactor(
-                                OctetsCodec.decode(factor.getTotpSeed()), factor.getLastStep()));
+                                OctetsCodec.decode(factor.getTotpSeed()),
+                                factor.getLastStep(),
+                                factor.getRecoveryCodesList().stream()
+                                        .map(OctetsCodec::decode)
+                                        .toList()));
             }
             case SCRAM_KEYS -> {
                 CredentialProto.ScramKeys scram = message.getScramKeys();

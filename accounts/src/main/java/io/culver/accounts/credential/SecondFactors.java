@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /** Accounts whose password alone is not enough to log in. */
 public final class SecondFactors {
@@ -41,7 +42,7 @@ public final class SecondFactors {
     }
 
     private void require(AccountId account, Octets seed) {
-        credentials.put(account, new SecondFactor(seed, 0));
+        credentials.put(account, new SecondFactor(seed, 0, List.of()));
         onRevocation.accept(account, Identity.PASSWORD);
     }
 
@@ -78,7 +79,7 @@ public final class SecondFactors {
                                             MailError.INVALID,
                                             "The code is wrong; check the seed, and the clock of the device"));
             permission.run();
-            var factor = new SecondFactor(seed, step);
+            var factor = new SecondFactor(seed, step, List.of());
             boolean isStored =
                     credentials.add(account, factor)
                             || credentials.change(
@@ -127,6 +128,37 @@ public final class SecondFactors {
         return CredentialRepository.all(own, SecondFactor.class).stream().findFirst();
     }
 
+    /**
+     * Replaces the recovery codes. Fails with {@code CANNOT} unless the account has one-time codes.
+     */
+    public List<Secret> renewRecoveryCodes(AccountId account) {
+        List<String> codes =
+                Stream.generate(() -> RecoveryCode.random(random))
+                        .limit(RecoveryCode.COUNT)
+                        .toList();
+        if (!credentials.change(
+                account,
+                SecondFactor.ID,
+                current ->
+                        current.map(SecondFactor.class::cast)
+                                .filter(it -> it.seed().size() > 0)
+                                .map(it ->
+                                        new SecondFactor(
+                                                it.seed(),
+                                                it.lastStep(),
+                                                codes.stream()
+                                                        .map(RecoveryCode::hash)
+                                                        .toList())))) {
+            throw new MailException(
+                    MailError.CANNOT, "Recovery codes need a second factor with one-time codes");
+        }
+        return codes.stream().map(Secret::of).toList();
+    }
+
+    public int unusedRecoveryCodes(AccountId account) {
+        return find(credentials.list(account)).map(it -> it.recoveryCodes().size()).orElse(0);
+    }
+
     /** Accepts the password alone from now on. */
     public void remove(AccountId account) {
         var _ = credentials.delete(account, SecondFactor.ID);
@@ -139,6 +171,15 @@ public final class SecondFactors {
             return new Check(given, false, () -> {});
         }
         byte[] octets = given.reveal();
+        int start = Math.max(0, octets.length - RecoveryCode.LENGTH);
+        Octets recovery =
+                RecoveryCode.hash(
+                        new String(
+                                octets, start, octets.length - start, StandardCharsets.ISO_8859_1));
+        if (factor.get().recoveryCodes().contains(recovery)) {
+            return new Check(
+                    Secret.of(Arrays.copyOf(octets, start)), true, () -> spend(account, recovery));
+        }
         int end = Math.max(0, octets.length - OneTimeCode.DIGITS);
         String code = new String(octets, end, octets.length - end, StandardCharsets.ISO_8859_1);
         OptionalLong step =
@@ -178,10 +219,32 @@ public final class SecondFactors {
                         current ->
                                 current.map(SecondFactor.class::cast)
                                         .filter(factor -> factor.lastStep() < step)
-                                        .map(factor -> new SecondFactor(factor.seed(), step)));
+                                        .map(factor ->
+                                                new SecondFactor(
+                                                        factor.seed(),
+                                                        step,
+                                                        factor.recoveryCodes())));
         if (!isFirst) {
             throw new MailException(
                     MailError.AUTHENTICATION_FAILED, "The one-time code was used before");
+        }
+    }
+
+    private void spend(AccountId account, Octets recoveryCode) {
+        if (!credentials.change(
+                account,
+                SecondFactor.ID,
+                current ->
+                        current.map(SecondFactor.class::cast)
+                                .filter(it -> it.recoveryCodes().contains(recoveryCode))
+                                .map(it ->
+                                        new SecondFactor(
+                                                it.seed(),
+                                                it.lastStep(),
+                                                it.recoveryCodes().stream()
+                                                        .filter(code -> !code.equals(recoveryCode))
+                                                        .toList())))) {
+            refuse();
         }
     }
 }

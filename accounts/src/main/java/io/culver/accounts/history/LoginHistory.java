@@ -17,6 +17,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.Identity;
+import io.culver.model.login.LoginAlarm;
 import io.culver.model.login.LoginClient;
 import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastAlarms;
@@ -50,6 +51,14 @@ public final class LoginHistory {
     private final UnrecordedLogins unrecorded;
     private final Cache<Kind, Repeated> recent;
     private volatile AlarmReceiver receiver = (_, _) -> () -> {};
+
+    private volatile AlarmListener listener = (_, _, _) -> {};
+
+    /** Gets each alarm once it is stored, and returns at once. */
+    @FunctionalInterface
+    public interface AlarmListener {
+        void raised(LoginName user, AccountId account, LoginAlarm alarm);
+    }
 
     /** Must not miss an alarm. It reads them later, by {@link #alarms}. */
     @FunctionalInterface
@@ -245,6 +254,7 @@ public final class LoginHistory {
             try {
                 if (histories.swap(account, stored.map(StoredLogins::version), next)) {
                     raised.forEach(it -> alarms.report(user, account, it));
+                    raised.forEach(it -> listener.raised(user, account, it.alarm()));
                     return;
                 }
             } finally {
@@ -252,6 +262,10 @@ public final class LoginHistory {
             }
         }
         unrecorded.add(logins, "Other logins kept changing the history");
+    }
+
+    public void afterAlarm(AlarmListener other) {
+        listener = other;
     }
 
     /** Sets what is notified of alarms from now on. */

@@ -39,7 +39,7 @@ public final class HostedDomains {
     private final LedgerChanges ledgers;
     private final DomainIndex index;
     private final DomainUsageUpdates usageUpdates;
-    private final AccountDirectory directory;
+    private final LimitedDirectory directory;
 
     /**
      * Builds the objects.
@@ -367,5 +367,9 @@ public final class HostedDomains {
     /** The error for a domain that was not added. */
     public static MailException unknown() {
         return new MailException(MailError.NO_SUCH_ACCOUNT, "No such domain");
+    }
+
+    public void watch(DirectoryWatcher watcher) {
+        directory.watch(watcher);
     }
 }

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class LimitedDirectory implements AccountDirectory {
     private final DomainIndex index;
     private final DomainUsageUpdates usageUpdates;
     private final StandardQuotas quotas;
+    private final List<DirectoryWatcher> watchers = new CopyOnWriteArrayList<>();
 
     LimitedDirectory(
             AccountDirectory all,
@@ -63,7 +65,14 @@ final class LimitedDirectory implements AccountDirectory {
     @Override
     public boolean add(DirectoryEntry entry) {
         try {
-            return entering(entry, () -> all.add(entry));
+            return entering(
+                    entry,
+                    () ->
+                            watched(
+                                    Optional.empty(),
+                                    Optional.of(entry),
+                                    () -> all.add(entry),
+                                    true));
         } catch (MailException refusal) {
             // Two first logins of a user must not fail because one of them takes the last place.
             if (refusal.error() == MailError.LIMIT && all.find(entry.login()).isPresent()) {
@@ -75,10 +84,16 @@ final class LimitedDirectory implements AccountDirectory {
 
     @Override
     public Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
+        Supplier<Outcome> write =
+                () ->
+                        watched(
+                                Optional.of(entry),
+                                Optional.of(next),
+                                () -> all.replace(entry, next),
+                                Outcome.DONE);
         if (entry.login().equals(next.login())) {
-            return all.replace(entry, next);
+            return write.get();
         }
-        Supplier<Outcome> write = () -> all.replace(entry, next);
         if (forms.domainOf(entry.login()).equals(forms.domainOf(next.login()))) {
             var change =
                     DomainUsageUpdates.Change.none(
@@ -96,8 +111,36 @@ final class LimitedDirectory implements AccountDirectory {
     @Override
     public boolean delete(LoginName name, Instant time) {
         return all.find(name)
-                .filter(entry -> leaving(entry, () -> all.delete(name, time)))
+                .filter(entry ->
+                        leaving(
+                                entry,
+                                () ->
+                                        watched(
+                                                Optional.of(entry),
+                                                Optional.empty(),
+                                                () -> all.delete(name, time),
+                                                true)))
                 .isPresent();
+    }
+
+    void watch(DirectoryWatcher watcher) {
+        watchers.add(watcher);
+    }
+
+    private <T> T watched(
+            Optional<DirectoryEntry> before,
+            Optional<DirectoryEntry> after,
+            Supplier<T> write,
+            T success) {
+        List<Consumer<Boolean>> ends =
+                watchers.stream().map(it -> it.changing(before, after)).toList();
+        T outcome = write.get();
+        // After a retry, the store may find the entry that this call has written.
+        boolean isMade =
+                outcome.equals(success)
+                        || (after.isPresent() && all.find(after.get().login()).equals(after));
+        ends.forEach(it -> it.accept(isMade));
+        return outcome;
     }
 
     private <T> T entering(DirectoryEntry entry, Supplier<T> write) {

@@ -2,6 +2,7 @@ package io.culver.accounts.login;
 
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.password.Passwords;
+import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
@@ -38,6 +39,11 @@ public final class Authenticator {
         this.scram = scram;
         this.external = external;
         this.actingUsers = actingUsers;
+    }
+
+    /** Absent unless browsers can log in at an OpenID provider. */
+    public Optional<CodeFlow> codeFlow() {
+        return external.codeFlow();
     }
 
     /** Begins a login by SCRAM, as {@link ScramLogins#begin}. */

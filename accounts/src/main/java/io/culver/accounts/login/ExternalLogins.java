@@ -5,6 +5,7 @@ import io.culver.accounts.password.OpaqueString;
 import io.culver.accounts.source.ExternalUser;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.source.LoginMethod;
+import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
@@ -26,6 +27,11 @@ public final class ExternalLogins {
         this.sources = sources;
         this.directory = directory;
         this.accounts = accounts;
+    }
+
+    Optional<CodeFlow> codeFlow() {
+        return Optional.ofNullable(sources.methods().get(CodeFlow.METHOD))
+                .map(CodeFlow.class::cast);
     }
 
     /** Returns whose credential this is. Fails as {@link LoginMethod}. */

@@ -23,7 +23,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -264,13 +263,8 @@ public final class Api implements Site {
     private static Response download(Request request, OperationsClient client) {
         OperationsClient.Download file =
                 client.download(request.query().getOrDefault("file", List.of("")).getFirst());
-        String name =
-                URLEncoder.encode(file.entry().name(), StandardCharsets.UTF_8)
-                        .replace("+", "%20")
-                        .replace("*", "%2A");
+
         return Response.streamed("application/octet-stream", file::writeTo, file.pieces()::close)
-                .with(
-                        "Content-Disposition",
-                        "attachment; filename*=UTF-8''" + name); // RFC 6266 §4.3
+                .asFile(file.entry().name());
     }
 }

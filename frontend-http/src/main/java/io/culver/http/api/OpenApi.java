@@ -3,6 +3,8 @@ package io.culver.http.api;
 import io.culver.node.api.Description;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.TextForms;
+import io.culver.node.event.AddReceiver;
+import io.culver.node.event.SignedCall;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,6 +18,26 @@ public final class OpenApi {
     private static final Map<String, Object> OCTETS =
             Json.object("type", "string", "format", "binary");
 
+    private static final Map<String, Object> REFUSALS =
+            Json.object(
+                    "400",
+                    "An argument is wrong; errors names it.",
+                    "401",
+                    "The token is missing, wrong or expired, or not for this address.",
+                    "403",
+                    "The token lacks the right.",
+                    "404",
+                    "What an argument names does not exist, or is in another domain.",
+                    "409",
+                    "It exists already, a limit is reached, or the present state forbids it.",
+                    "429",
+                    "Too many calls: repeat it after Retry-After.",
+                    "503",
+                    "Nothing was changed: repeat it after Retry-After.",
+                    "504",
+                    "The change may or may not have been made.");
+
+    private final Map<String, Object> taskResults = new TreeMap<>();
     private final Schemas schemas = new Schemas();
     private final Map<String, Object> problem =
             content("The call was refused.", Problems.TYPE, problem());
@@ -35,26 +57,35 @@ public final class OpenApi {
                                 Json.object(it.method().toLowerCase(Locale.ROOT), operation(it))));
         paths.put(Route.UPLOAD, Json.object("post", upload()));
         paths.put(Route.DOWNLOAD, Json.object("get", download()));
+        Map<String, Object> refusals = new TreeMap<>(REFUSALS);
+        refusals.replaceAll((_, text) -> content(text.toString(), Problems.TYPE, problem()));
         return Json.object(
-                "openapi", "3.0.3",
+                "openapi",
+                "3.0.3",
                 "info",
-                        Json.object(
-                                "title",
-                                "Culver",
-                                "version",
-                                "1",
-                                "description",
-                                "Each route is a command of culver. Version 1 only grows: clients must ignore fields that they do not know."),
-                "servers", List.of(Json.object("url", "/")),
-                "security", List.of(Json.object("token", List.of())),
-                "paths", paths,
+                Json.object(
+                        "title",
+                        "Culver",
+                        "version",
+                        "1",
+                        "description",
+                        "Manages accounts and their mail. In place of a login name, id: and the id of an account are accepted. Version 1 only grows: clients must ignore fields that they do not know."),
+                "servers",
+                List.of(Json.object("url", "/")),
+                "security",
+                List.of(Json.object("token", List.of())),
+                "paths",
+                paths,
+                "x-task-results",
+                taskResults,
                 "components",
-                        Json.object(
-                                "securitySchemes",
-                                Json.object(
-                                        "token", Json.object("type", "http", "scheme", "bearer")),
-                                "schemas",
-                                schemas.all()));
+                Json.object(
+                        "securitySchemes",
+                        Json.object("token", Json.object("type", "http", "scheme", "bearer")),
+                        "responses",
+                        refusals,
+                        "schemas",
+                        schemas.all()));
     }
 
     private Map<String, Object> operation(Route route) {
@@ -65,8 +96,8 @@ public final class OpenApi {
                         .map(OpenApi::capitalized)
                         .collect(Collectors.joining());
         Map<String, Object> operation =
-                head(name, type.name().split(" ", -1)[0], description.text()[0]);
-        operation.put("description", String.join("\n\n", description.text()));
+                head(name, type.name().split(" ", -1)[0], ApiText.of(description.text()[0], type));
+        operation.put("description", ApiText.of(String.join("\n\n", description.text()), type));
         operation.put("x-right", TextForms.format(description.right()));
         if (route.method().equals("GET")) {
             operation.put(
@@ -76,14 +107,62 @@ public final class OpenApi {
                                     parameter(
                                             it.name(),
                                             it.isRequired(),
-                                            it.argument().text(),
-                                            schemas.ofField(name, it, false)))
+                                            ApiText.of(it, type),
+                                            schemas.ofArgument(name, type, it)))
                             .toList());
+            Combinations.refused(type).ifPresent(it -> operation.put("x-refused-parameters", it));
         } else {
             operation.put(
                     "requestBody",
                     body(Json.TYPE, schemas.ofRecord(name + "Arguments", type.record(), false)));
         }
+        operation.put("responses", responses(route, name));
+        if (type.record() == AddReceiver.class) {
+            operation.put(
+                    "callbacks",
+                    Json.object(
+                            "mailEvents",
+                            callback("MailEvents", SignedCall.Payload.class),
+                            "directoryEvents",
+                            callback("DirectoryEvents", SignedCall.DirectoryPayload.class)));
+        }
+        return operation;
+    }
+
+    /** A call to the address of a receiver, by Standard Webhooks 1.0.0. */
+    private Map<String, Object> callback(String name, Class<?> payload) {
+        var headers =
+                Stream.of("webhook-id", "webhook-timestamp", "webhook-signature")
+                        .map(it ->
+                                Json.object(
+                                        "name",
+                                        it,
+                                        "in",
+                                        "header",
+                                        "required",
+                                        true,
+                                        "schema",
+                                        TEXT))
+                        .toList();
+        return Json.object(
+                "{$request.body#/address}",
+                Json.object(
+                        "post",
+                        Json.object(
+                                "parameters",
+                                headers,
+                                "requestBody",
+                                body(Json.TYPE, schemas.ofRecord(name, payload, true)),
+                                "responses",
+                                Json.object(
+                                        "2XX",
+                                        Json.object(
+                                                "description",
+                                                "Accepted. After any other response, the call is repeated.")))));
+    }
+
+    private Map<String, Object> responses(Route route, String name) {
+        OperationType type = route.type();
         Map<String, Object> result = schemas.ofRecord(name + "Result", type.result(), true);
         Map<String, Object> responses =
                 Json.object(
@@ -91,7 +170,8 @@ public final class OpenApi {
                         route.isStream()
                                 ? content("A line for each result.", "application/x-ndjson", result)
                                 : content("The result.", Json.TYPE, result));
-        if (description.task()) {
+        if (type.description().task()) {
+            taskResults.put(type.name(), result);
             Map<String, Object> started =
                     schemas.define(
                             "StartedTask",
@@ -107,10 +187,12 @@ public final class OpenApi {
                             Json.TYPE,
                             started));
         }
+        REFUSALS.keySet()
+                .forEach(it ->
+                        responses.put(it, Json.object("$ref", "#/components/responses/" + it)));
         responses.put("4XX", problem);
         responses.put("5XX", problem);
-        operation.put("responses", responses);
-        return operation;
+        return responses;
     }
 
     private Map<String, Object> upload() {
@@ -142,7 +224,14 @@ public final class OpenApi {
                         "FileDownload",
                         "file",
                         "Returns a stored file, such as the result of an export.");
-        operation.put("parameters", List.of(parameter("file", true, "The key of the file.", TEXT)));
+        operation.put(
+                "parameters",
+                List.of(
+                        parameter(
+                                "file",
+                                true,
+                                "The key of the file.",
+                                Json.object("type", "string", "pattern", "^[0-9a-f]{64}$"))));
         operation.put(
                 "responses",
                 Json.object(

@@ -1,15 +1,18 @@
 package io.culver.http.api;
 
+import io.culver.node.Operations;
 import io.culver.node.api.Field;
-import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
 import io.culver.node.api.RawJson;
 import io.culver.node.api.TextForms;
+import io.culver.node.task.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -40,10 +43,20 @@ final class Schemas {
     Map<String, Object> ofRecord(String name, Class<?> record, boolean isResult) {
         Map<String, Object> properties = new LinkedHashMap<>();
         List<String> required = new ArrayList<>();
+        Optional<OperationType> operation =
+                Operations.ALL.stream().filter(it -> it.record() == record).findAny();
         for (Field field : Field.allOf(record)) {
-            Map<String, Object> schema = ofField(name, field, isResult);
-            if (Operation.class.isAssignableFrom(record) && !schema.containsKey("$ref")) {
-                schema.put("description", field.argument().text());
+            Map<String, Object> schema =
+                    operation
+                            .map(it -> ofArgument(name, it, field))
+                            .orElseGet(() -> ofField(name, field, isResult));
+            operation
+                    .filter(_ -> !schema.containsKey("$ref"))
+                    .ifPresent(it -> schema.put("description", ApiText.of(field, it)));
+            if (record == Task.class && field.name().equals("result")) {
+                schema.put(
+                        "description",
+                        "It has the schema that x-task-results names for the task's operation.");
             }
             properties.put(field.name(), schema);
             if (isResult ? !field.isOptional() : field.isRequired()) {
@@ -57,10 +70,18 @@ final class Schemas {
         if (!isResult) {
             schema.put("additionalProperties", false);
         }
+        operation.flatMap(Combinations::refused).ifPresent(it -> schema.put("not", it));
         return define(name, schema);
     }
 
-    Map<String, Object> ofField(String parent, Field field, boolean isResult) {
+    Map<String, Object> ofArgument(String parent, OperationType operation, Field field) {
+        Map<String, Object> one =
+                ofValue(parent + OpenApi.capitalized(field.name()), field.type(), false);
+        one.putAll(ValueRules.of(operation, field));
+        return field.isList() ? Json.object("type", "array", "items", one) : one;
+    }
+
+    private Map<String, Object> ofField(String parent, Field field, boolean isResult) {
         Map<String, Object> one =
                 ofValue(parent + OpenApi.capitalized(field.name()), field.type(), isResult);
         return field.isList() ? Json.object("type", "array", "items", one) : one;

@@ -4,6 +4,7 @@ import io.culver.http.console.frame.Assets;
 import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
+import io.culver.http.console.page.FormerPages;
 import io.culver.http.console.page.LoginPage;
 import io.culver.http.console.page.Pages;
 import io.culver.http.web.Backend;
@@ -35,7 +36,14 @@ public final class Console implements Site {
         return OtherSites.protect(
                 Assets.at(request.path())
                         .filter(_ -> request.method().equals("GET"))
-                        .orElseGet(() -> page(request).with("Cache-Control", "no-store")));
+                        .or(() -> FormerPages.redirect(request))
+                        .orElseGet(() -> uncached(page(request))));
+    }
+
+    private static Response uncached(Response page) {
+        return page.headers().stream().anyMatch(it -> it.getKey().equals("Cache-Control"))
+                ? page
+                : page.with("Cache-Control", "no-store");
     }
 
     private Response page(Request request) {

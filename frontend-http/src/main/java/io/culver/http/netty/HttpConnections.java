@@ -59,7 +59,7 @@ final class HttpConnections implements NettyServerCustomizer {
             if (!admits(channel, peer.getAddress())) {
                 var _ = channel.close();
             }
-            return new BrokenBodies(channel);
+            return new BrokenRequests(channel);
         }
         return this;
     }

@@ -2,6 +2,7 @@ package io.culver.http.web;
 
 import io.culver.model.Octets;
 import java.io.OutputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -53,5 +54,15 @@ public record Response(int status, List<Map.Entry<String, String>> headers, Body
                 status,
                 Stream.concat(headers.stream(), Stream.of(Map.entry(name, value))).toList(),
                 body);
+    }
+
+    /** Lets a browser save it under this name. RFC 6266 §4.3 */
+    public Response asFile(String name) {
+        return with(
+                "Content-Disposition",
+                "attachment; filename*=UTF-8''"
+                        + URLEncoder.encode(name, StandardCharsets.UTF_8)
+                                .replace("+", "%20")
+                                .replace("*", "%2A"));
     }
 }

@@ -137,8 +137,8 @@ class ConsoleTest {
             }
         }
         assertEquals(
-                List.of("/login?next=%2Fpast%3Faccount%3Dada%2540example.org"),
-                header(get("/past?account=ada@example.org", Map.of()), "Location"));
+                List.of("/login?next=%2Ftimeline%3Faccount%3Dada%2540example.org"),
+                header(get("/timeline?account=ada@example.org", Map.of()), "Location"));
     }
 
     @Test
@@ -154,7 +154,7 @@ class ConsoleTest {
                 header(
                         Cookie.LOGIN.set("x", request("POST", "/", Map.of(), "", false), empty),
                         "Set-Cookie"));
-        assertEquals(303, get("/missing", Map.of("cookie", "culver-login=x")).status());
+        assertEquals(303, get("/timeline", Map.of("cookie", "culver-login=x")).status());
     }
 
     @Test
@@ -171,7 +171,9 @@ class ConsoleTest {
     @Test
     void saysThatTheServerIsAway() {
         Response response =
-                get("/missing", Map.of("cookie", "__Host-culver-login=x", "accept-language", "de"));
+                get(
+                        "/timeline",
+                        Map.of("cookie", "__Host-culver-login=x", "accept-language", "de"));
         assertEquals(503, response.status());
         assertTrue(page(response).contains("nicht erreichbar"), page(response));
     }

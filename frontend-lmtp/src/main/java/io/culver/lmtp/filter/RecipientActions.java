@@ -48,6 +48,8 @@ final class RecipientActions {
     /** By address: the relay gets the same one for the offer and for the redirect. */
     private final Map<String, Relay.Forward> forwards = new HashMap<>();
 
+    private boolean hasStored;
+
     RecipientActions(
             Arrival mail,
             ParsedMessage message,
@@ -76,6 +78,11 @@ final class RecipientActions {
     void store(MailboxName mailbox, Flags flags, Optional<RawText> header) {
         Content content = header.map(this::edited).orElse(mail.message());
         store.store(account(), mailbox, flags, id(mailbox), content);
+        hasStored = true;
+    }
+
+    boolean hasStored() {
+        return hasStored;
     }
 
     /** Each mailbox gets the message once, also if the MTA sends it again. */

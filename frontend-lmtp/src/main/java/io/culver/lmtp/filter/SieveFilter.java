@@ -6,11 +6,13 @@ import io.culver.lmtp.store.Arrival;
 import io.culver.lmtp.store.Content;
 import io.culver.lmtp.store.DeliveryResult;
 import io.culver.lmtp.store.MailStore;
+import io.culver.mime.EncodedWords;
 import io.culver.mime.MessageReader;
 import io.culver.mime.ParsedMessage;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.model.sieve.GlobalScripts;
 import io.culver.sieve.ScriptSequence;
@@ -73,6 +75,40 @@ public final class SieveFilter implements AutoCloseable {
      * @throws RedirectDeferredException if the relay cannot
      */
     public FilterResult deliver(Arrival mail, Runnable leaveSlot) {
+        try {
+            return storeOrFilter(mail, leaveSlot);
+        } catch (MailException refusal) {
+            if (refusal.error() == MailError.OVER_QUOTA) {
+                note(mail, parsed(mail.message()), Undelivered.Reason.OVER_QUOTA);
+            }
+            throw refusal;
+        }
+    }
+
+    private void note(Arrival mail, ParsedMessage message, Undelivered.Reason reason) {
+        var envelope = message.envelope();
+        store.note(
+                mail.recipient().account(),
+                new Undelivered(
+                        reason,
+                        envelope.from().stream()
+                                .findFirst()
+                                .map(EncodedWords::readable)
+                                .orElse(mail.sender()),
+                        envelope.subject().map(EncodedWords::decode).orElse(""),
+                        envelope.messageId().map(it -> it.toString().strip()).orElse("")));
+    }
+
+    private static Undelivered.Reason reason(Outcome outcome) {
+        if (outcome.actions().stream().anyMatch(Action.Reject.class::isInstance)) {
+            return Undelivered.Reason.REJECTED;
+        }
+        return outcome.actions().stream().anyMatch(Action.Redirect.class::isInstance)
+                ? Undelivered.Reason.FORWARDED
+                : Undelivered.Reason.DISCARDED;
+    }
+
+    private FilterResult storeOrFilter(Arrival mail, Runnable leaveSlot) {
         GlobalFilter known = global;
         Optional<ParsedMessage> message =
                 known.isEmpty() ? Optional.empty() : Optional.of(parsed(mail.message()));
@@ -124,8 +160,13 @@ public final class SieveFilter implements AutoCloseable {
                             threads,
                             () -> scripts.run(delivery, recipient, clock),
                             fault -> kept(account, fault));
-            return new FilteredDelivery(recipient, delivery, outcome, id, actions, replies, clock)
-                    .deliver();
+            FilterResult result =
+                    new FilteredDelivery(recipient, delivery, outcome, id, actions, replies, clock)
+                            .deliver();
+            if (!actions.hasStored()) {
+                note(mail, message, reason(outcome));
+            }
+            return result;
         }
     }
 

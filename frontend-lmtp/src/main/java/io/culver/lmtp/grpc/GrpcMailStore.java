@@ -14,6 +14,7 @@ import io.culver.model.NameForm;
 import io.culver.model.OpId;
 import io.culver.model.Origin;
 import io.culver.model.SpecialUse;
+import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.proto.FilterCodec;
 import io.culver.proto.IdCodec;
@@ -178,5 +179,10 @@ public final class GrpcMailStore implements MailStore {
     private FiltersGrpc.FiltersBlockingStub filters(AccountId account) {
         return Calls.within(CallLimits.CALL, FiltersGrpc.newBlockingStub(nodes.of(account)))
                 .withInterceptors(FILTER);
+    }
+
+    @Override
+    public void note(AccountId account, Undelivered mail) {
+        UndeliveredCalls.note(nodes, account, mail);
     }
 }

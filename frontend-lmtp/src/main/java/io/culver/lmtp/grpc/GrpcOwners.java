@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Undelivered;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
@@ -72,5 +73,10 @@ public final class GrpcOwners implements Owners {
 
     private QuotasGrpc.QuotasBlockingStub quotas(AccountId account) {
         return Calls.within(CallLimits.CALL, QuotasGrpc.newBlockingStub(nodes.of(account)));
+    }
+
+    @Override
+    public void note(AccountId account, Undelivered mail) {
+        UndeliveredCalls.note(nodes, account, mail);
     }
 }

@@ -4,6 +4,7 @@ import io.culver.lmtp.protocol.MailAddress;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
+import io.culver.model.Undelivered;
 import java.util.Optional;
 
 /**
@@ -43,4 +44,7 @@ public interface Owners {
         }
         return find(name);
     }
+
+    /** Records that a message was not stored. Never fails. */
+    void note(AccountId account, Undelivered mail);
 }

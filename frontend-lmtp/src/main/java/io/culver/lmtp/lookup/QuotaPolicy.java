@@ -2,9 +2,12 @@ package io.culver.lmtp.lookup;
 
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.lmtp.socket.Connection;
+import io.culver.model.AccountId;
+import io.culver.model.Undelivered;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -14,7 +17,7 @@ import java.util.regex.Pattern;
 final class QuotaPolicy {
     private static final String QUESTION = "room";
     private static final String UNDECIDED = "DUNNO";
-    private static final Set<String> READ = Set.of("request", "recipient", "size");
+    private static final Set<String> READ = Set.of("request", "sender", "recipient", "size");
     private static final Pattern SIZE = Pattern.compile("[0-9]{1,18}");
 
     private final Owners owners;
@@ -59,7 +62,12 @@ final class QuotaPolicy {
         String size = request.getOrDefault("size", "");
         long octets = SIZE.matcher(size).matches() ? Long.parseLong(size) : 0;
         connection.write(
-                "action=" + action(request.getOrDefault("recipient", ""), octets) + "\n\n");
+                "action="
+                        + action(
+                                request.getOrDefault("sender", ""),
+                                request.getOrDefault("recipient", ""),
+                                octets)
+                        + "\n\n");
         return true;
     }
 
@@ -68,12 +76,16 @@ final class QuotaPolicy {
         return connection.readLine(QuestionLimits.LOOKUP).value();
     }
 
-    private String action(String recipient, long octets) {
+    private String action(String sender, String recipient, long octets) {
         try {
-            boolean hasRoom =
+            Optional<AccountId> refusing =
                     owners.ownerOf(recipient)
-                            .map(it -> owners.hasRoom(it.account(), octets))
-                            .orElse(true);
+                            .map(Owners.Owner::account)
+                            .filter(it -> !owners.hasRoom(it, octets));
+            refusing.ifPresent(it ->
+                    owners.note(
+                            it, new Undelivered(Undelivered.Reason.OVER_QUOTA, sender, "", "")));
+            boolean hasRoom = refusing.isEmpty();
             log.answered(QUESTION, recipient, hasRoom);
             return hasRoom ? UNDECIDED : full;
         } catch (RuntimeException failure) {

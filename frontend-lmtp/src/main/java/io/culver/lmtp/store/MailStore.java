@@ -6,6 +6,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
+import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import java.time.Duration;
 import java.util.Map;
@@ -42,4 +43,7 @@ public interface MailStore {
      * @param seen for the key of each id, how long to remember it
      */
     void remember(AccountId account, Map<String, Duration> seen);
+
+    /** Records that a message was not stored. Never fails. */
+    void note(AccountId account, Undelivered mail);
 }

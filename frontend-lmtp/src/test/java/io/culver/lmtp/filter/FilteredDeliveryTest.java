@@ -27,6 +27,7 @@ import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
+import io.culver.model.Undelivered;
 import io.culver.model.sieve.FilterOffer;
 import io.culver.model.sieve.FilteredAccount;
 import io.culver.sieve.delivery.Environment;
@@ -152,6 +153,9 @@ class FilteredDeliveryTest {
         public void create(AccountId account, MailboxName mailbox, Optional<SpecialUse> use) {
             step("create " + mailbox);
         }
+
+        @Override
+        public void note(AccountId account, Undelivered mail) {}
 
         @Override
         public void remember(AccountId account, Map<String, Duration> ids) {

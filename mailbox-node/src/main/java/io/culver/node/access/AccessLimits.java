@@ -10,6 +10,12 @@ public final class AccessLimits {
     /** It ends after this long in any case: before the records of ended sessions are deleted. */
     static final Duration LOGIN_AGE = Duration.ofHours(12);
 
+    /** How long a link works, and how long a new login stands in for the password. */
+    static final Duration FRESH = Duration.ofMinutes(5);
+
+    /** Of one administrator. */
+    static final int NETWORKS = 100;
+
     /** How often its last call is stored. */
     static final Duration TOUCH = Duration.ofMinutes(1);
 

@@ -1,11 +1,15 @@
 package io.culver.node.access;
 
 import io.culver.accounts.AccountService;
+import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Round;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
@@ -13,6 +17,7 @@ import io.culver.node.event.EventTopic;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Who may do what. */
@@ -23,6 +28,10 @@ public record AccessTopic(
         ConsoleLogins logins,
         PasswordCheck passwordCheck,
         AccessTrail trail,
+        LoginLinks links,
+        SecondFactors secondFactors,
+        Optional<CodeFlow> codeFlow,
+        ConsoleConfig config,
         EventTopic events,
         Peers peers,
         Clock clock)
@@ -37,15 +46,28 @@ public record AccessTopic(
                             ShowCaller.class,
                             ShowAccessTrail.class,
                             LogIn.class,
-                            LogOut.class),
+                            LogOut.class,
+                            BeginSingleSignOn.class,
+                            EndSingleSignOn.class,
+                            MakeLoginLink.class,
+                            UseLoginLink.class,
+                            AddSupport.class,
+                            ListSupport.class,
+                            RemoveSupport.class),
                     Map.of(
+                            "support",
+                            "Lets the administrators of a domain appoint its support.",
                             "administrator",
                             "Adds and removes those who steer Culver over HTTP.",
                             "caller",
                             "Shows who calls."));
 
     public static AccessTopic of(
-            MailboxService core, EventTopic events, Consents consents, ThrottleLimits limits) {
+            MailboxService core,
+            EventTopic events,
+            Consents consents,
+            ThrottleLimits limits,
+            ConsoleConfig config) {
         AccountService accounts = core.accounts();
         AccountStore store = accounts.store();
         Clock clock = core.node().clock();
@@ -54,10 +76,12 @@ public record AccessTopic(
                 new Administrators(store.registry(), core.node().peers(), clock, random);
         var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
         var trail = new AccessTrail(store.registry(), clock);
+        var links = new LoginLinks(store.registry(), clock, random);
         accounts.accounts()
                 .onAccessChange((account, change) -> {
                     if (change == AccessChange.DELETED) {
                         logins.forget(account);
+                        links.forget(account);
                     }
                 });
         accounts.accounts().deletion().onErase(trail::forget);
@@ -69,7 +93,7 @@ public record AccessTopic(
                         accounts.actingUsers(),
                         core.watches().sessions(),
                         consents),
-                new Callers(administrators, logins, store.directory()),
+                new Callers(administrators, logins, store.directory(), config.needsSecondFactor()),
                 administrators,
                 logins,
                 new PasswordCheck(
@@ -78,9 +102,18 @@ public record AccessTopic(
                         accounts.authenticator(),
                         accounts.loginHistory()),
                 trail,
+                links,
+                accounts.secondFactors(),
+                accounts.authenticator().codeFlow(),
+                config,
                 events,
                 core.node().peers(),
                 clock);
+    }
+
+    CodeFlow requireCodeFlow() {
+        return codeFlow.orElseThrow(
+                () -> new MailException(MailError.CANNOT, "culver.console.client-id is not set"));
     }
 
     public OwnPassword ownPassword() {

@@ -34,7 +34,11 @@ public final class AccessTrail {
         SECOND_FACTOR_OFF,
         FORWARD_ADDED,
         ACTS_FOR_OTHERS_ON,
-        ACTS_FOR_OTHERS_OFF
+        ACTS_FOR_OTHERS_OFF,
+        RECOVERY_CODES_MADE,
+        LOGIN_LINK_MADE,
+        LOGIN_LINK_USED,
+        SESSIONS_ENDED
     }
 
     /**

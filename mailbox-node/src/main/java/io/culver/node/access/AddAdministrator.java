@@ -4,6 +4,7 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.Network;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.api.Argument;
@@ -50,7 +51,19 @@ public record AddAdministrator(
                         option = "--content",
                         text =
                                 "With --read-only: may read what mail says, by events, filters and files.")
-                boolean content)
+                boolean content,
+        @Argument(
+                        option = "--right",
+                        label = "RIGHT",
+                        text =
+                                "Only these rights, and lookup: accounts, sessions, mail, content, system, links. Can be repeated.")
+                List<Right> rights,
+        @Argument(
+                        option = "--network",
+                        label = "NETWORK",
+                        text =
+                                "The rights hold only from there, such as 192.0.2.0/24. Can be repeated.")
+                List<Network> networks)
         implements Operation<AccessTopic, AddAdministrator.Added> {
     /**
      * The new administrator.
@@ -63,6 +76,16 @@ public record AddAdministrator(
         if (content && support) {
             throw new WrongUsage("Support reads no mail: give either --support or --content");
         }
+        if (!rights.isEmpty() && (support || content)) {
+            throw new WrongUsage("Chosen rights replace --support and --content");
+        }
+        if (rights.contains(Right.SYSTEM) && !domains.isEmpty()) {
+            throw new WrongUsage("The right system concerns all domains: give no --domain");
+        }
+        if (networks.size() > AccessLimits.NETWORKS) {
+            throw new IllegalArgumentException("at most " + AccessLimits.NETWORKS + " networks");
+        }
+        rights = rights.stream().distinct().toList();
         domains = domains.stream().distinct().toList();
         if (domains.size() > AccessLimits.DOMAINS) {
             throw new IllegalArgumentException("at most " + AccessLimits.DOMAINS + " domains");
@@ -76,7 +99,8 @@ public record AddAdministrator(
             boolean support,
             boolean readOnly,
             Optional<Instant> expires) {
-        return new AddAdministrator(name, domains, support, readOnly, expires, false);
+        return new AddAdministrator(
+                name, domains, support, readOnly, expires, false, List.of(), List.of());
     }
 
     boolean isWithoutContent() {
@@ -85,6 +109,9 @@ public record AddAdministrator(
 
     @Override
     public Release needs() {
+        if (!rights.isEmpty() || !networks.isEmpty()) {
+            return Release.V0_4;
+        }
         return domains.isEmpty() ? Release.V0_1 : Release.V0_3;
     }
 

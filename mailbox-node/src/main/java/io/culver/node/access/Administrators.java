@@ -61,7 +61,9 @@ public final class Administrators {
                         wanted.expires(),
                         account.map(AccountId::toString),
                         token.hash(),
-                        wanted.isWithoutContent());
+                        wanted.isWithoutContent(),
+                        wanted.rights(),
+                        wanted.networks());
         addToIndex(added);
         if (!rows.add(name.value(), added)) {
             throw exists(name);

@@ -1,12 +1,16 @@
 package io.culver.node.access;
 
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
+import io.culver.model.login.Identity;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Right;
+import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds out who calls. Nothing is cached, so a revocation holds at once on all nodes. */
 public final class Callers {
@@ -17,7 +21,15 @@ public final class Callers {
     private final ConsoleLogins logins;
     private final AccountDirectory directory;
 
-    Callers(Administrators administrators, ConsoleLogins logins, AccountDirectory directory) {
+    /** Whether administrators need a second factor in the console. */
+    private final boolean needsFactor;
+
+    Callers(
+            Administrators administrators,
+            ConsoleLogins logins,
+            AccountDirectory directory,
+            boolean needsFactor) {
+        this.needsFactor = needsFactor;
         this.administrators = administrators;
         this.logins = logins;
         this.directory = directory;
@@ -25,23 +37,55 @@ public final class Callers {
 
     /** Fails with {@code AUTHENTICATION_FAILED}. */
     public Caller byToken(String text) {
+        return byToken(text, Optional.empty());
+    }
+
+    /** The same for a client whose address is known. */
+    public Caller byToken(String text, Optional<InetSocketAddress> client) {
         Token token = Token.parse(text);
         if (!token.isOfConsole()) {
-            return of(administrators.check(token));
+            return admitted(administrators.check(token), client);
         }
         ConsoleLogins.Login login = logins.check(token);
-        Caller caller = byKey(login.caller()).orElseThrow(ConsoleLogins::ended);
-        boolean hasEnded =
-                caller.account().isPresent()
-                        ? logins.wasEnded(login, caller.account().get())
-                        : caller.name()
-                                .flatMap(administrators::find)
-                                .filter(it -> it.tokenHash().equals(login.credential()))
-                                .isEmpty();
-        if (hasEnded) {
-            throw ConsoleLogins.ended();
+        String[] key = login.caller().split(" ", -1);
+        if (key[0].equals(ADMINISTRATOR)) {
+            return admitted(
+                    administrator(key)
+                            .filter(it -> it.tokenHash().equals(login.credential()) && !needsFactor)
+                            .orElseThrow(ConsoleLogins::ended),
+                    client);
         }
-        return caller;
+        DirectoryEntry user =
+                user(key)
+                        .filter(it -> !logins.wasEnded(login, it.account()))
+                        .orElseThrow(ConsoleLogins::ended);
+        boolean mayAdminister =
+                !login.credential().equals(LoginLinks.CREDENTIAL)
+                        && (!needsFactor
+                                || login.way().filter(ConsoleLogins.Way::secondFactor).isPresent());
+        Caller caller = of(user.login(), user.account(), it -> mayAdminister && it.admits(client));
+        return user.hasPassword() || login.credential().equals(Identity.PASSWORD)
+                ? caller
+                : caller.with(logins.isFresh(login) ? Caller.Proof.GIVEN : Caller.Proof.NEW_LOGIN);
+    }
+
+    static Caller admitted(Administrator it, Optional<InetSocketAddress> client) {
+        if (!it.admits(client)) {
+            throw Token.refusal("the token is not accepted from this address");
+        }
+        return of(it);
+    }
+
+    private Optional<Administrator> administrator(String[] key) {
+        return administrators
+                .find(new LoginName(key[2]))
+                .filter(it -> it.id().equals(key[1]) && !administrators.isExpired(it));
+    }
+
+    private Optional<DirectoryEntry> user(String[] key) {
+        return directory
+                .findQuickly(new LoginName(key[2]))
+                .filter(it -> it.account().toString().equals(key[1]) && !it.isDisabled());
     }
 
     /** The caller with this {@link Caller#key} and their present rights; empty if they are gone. */
@@ -51,17 +95,8 @@ public final class Callers {
         }
         String[] parts = key.split(" ", -1);
         return switch (parts[0]) {
-            case ADMINISTRATOR ->
-                    administrators
-                            .find(new LoginName(parts[2]))
-                            .filter(it -> it.id().equals(parts[1]) && !administrators.isExpired(it))
-                            .map(Callers::of);
-            case USER ->
-                    directory
-                            .findQuickly(new LoginName(parts[2]))
-                            .filter(it ->
-                                    it.account().toString().equals(parts[1]) && !it.isDisabled())
-                            .map(it -> of(it.login(), it.account()));
+            case ADMINISTRATOR -> administrator(parts).map(Callers::of);
+            case USER -> user(parts).map(it -> of(it.login(), it.account()));
             default -> Optional.empty();
         };
     }
@@ -84,8 +119,15 @@ public final class Callers {
     }
 
     Caller of(LoginName name, AccountId account) {
+        return of(name, account, _ -> true);
+    }
+
+    private Caller of(LoginName name, AccountId account, Predicate<Administrator> counts) {
         Optional<Administrator> also =
-                administrators.of(account).filter(it -> !administrators.isExpired(it));
+                administrators
+                        .of(account)
+                        .filter(counts)
+                        .filter(it -> !administrators.isExpired(it));
         return new Caller(
                 String.join(" ", USER, account.toString(), name.value()),
                 Optional.of(name),

@@ -8,6 +8,7 @@ import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Table;
+import io.culver.node.api.TextForms;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
@@ -25,9 +26,28 @@ public final class ConsoleLogins {
      *
      * @param caller the key of the caller
      * @param credential what they logged in with; of an administrator's token, its hash
+     * @param way absent for a password or a token alone
+     * @param spared the end of all sessions that this login has caused itself
      */
     public record Login(
-            String tokenHash, String caller, String credential, Instant began, Instant used) {}
+            String tokenHash,
+            String caller,
+            String credential,
+            Instant began,
+            Instant used,
+            Optional<Way> way,
+            Optional<Instant> spared) {
+        private Login with(String hash, Instant use, Optional<Instant> end) {
+            return new Login(hash, caller, credential, began, use, way, end);
+        }
+    }
+
+    /**
+     * What a login has shown.
+     *
+     * @param anew whether it may stand in for the password for some minutes
+     */
+    public record Way(boolean secondFactor, boolean anew) {}
 
     private final Registry registry;
     private final GrantRecords grants;
@@ -48,6 +68,11 @@ public final class ConsoleLogins {
      * @param began before the credential was checked
      */
     Secret begin(String holder, Caller caller, String credential, Instant began) {
+        return begin(holder, caller, credential, began, Optional.empty());
+    }
+
+    Secret begin(
+            String holder, Caller caller, String credential, Instant began, Optional<Way> way) {
         Table<Login> logins = of(holder);
         List<Map.Entry<String, Login>> others =
                 logins.all().stream()
@@ -64,7 +89,14 @@ public final class ConsoleLogins {
         var _ =
                 logins.add(
                         id,
-                        new Login(token.hash(), caller.key(), credential, began, clock.instant()));
+                        new Login(
+                                token.hash(),
+                                caller.key(),
+                                credential,
+                                began,
+                                clock.instant(),
+                                way,
+                                Optional.empty()));
         return token.text();
     }
 
@@ -73,14 +105,14 @@ public final class ConsoleLogins {
         Login login = find(token).filter(it -> !isOver(it)).orElseThrow(ConsoleLogins::ended);
         Instant now = clock.instant();
         if (login.used().plus(AccessLimits.TOUCH).isBefore(now)) {
-            var used =
-                    new Login(
-                            login.tokenHash(),
-                            login.caller(),
-                            login.credential(),
-                            login.began(),
-                            now);
-            var _ = of(holder(token)).update(id(token), row -> row.map(_ -> used));
+
+            var _ =
+                    of(holder(token))
+                            .update(
+                                    id(token),
+                                    row ->
+                                            row.map(it ->
+                                                    it.with(it.tokenHash(), now, it.spared())));
         }
         return login;
     }
@@ -89,9 +121,39 @@ public final class ConsoleLogins {
     boolean wasEnded(Login login, AccountId account) {
         return grants.sessionEnds(Set.of(account)).stream()
                 .filter(it -> !it.time().isBefore(login.began()))
+                .filter(it -> login.spared().map(it.time()::isAfter).orElse(true))
                 .anyMatch(it ->
                         it.credential().equals(SessionEnd.ALL)
                                 || it.credential().equals(login.credential()));
+    }
+
+    boolean isFresh(Login login) {
+        return login.way().filter(Way::anew).isPresent()
+                && clock.instant().isBefore(login.began().plus(AccessLimits.FRESH));
+    }
+
+    /**
+     * Deletes the other logins of a user, ends their sessions, and returns a new token for this
+     * login: the old one may have been copied.
+     */
+    public Secret keepOnly(Secret text, AccountId account, Runnable endingSessions) {
+        Token token = Token.parse(TextForms.format(text));
+        if (wasEnded(check(token), account) || !holder(token).equals(account.toString())) {
+            throw ended();
+        }
+        Table<Login> logins = of(holder(token));
+        logins.all().stream()
+                .map(Map.Entry::getKey)
+                .filter(it -> !it.equals(id(token)))
+                .forEach(logins::delete);
+        endingSessions.run();
+        Token next = Token.random(true, token.holder(), random);
+        Instant now = clock.instant();
+        return logins.update(
+                        id(token),
+                        row -> row.map(it -> it.with(next.hash(), now, Optional.of(now))))
+                .map(_ -> next.text())
+                .orElseThrow(ConsoleLogins::ended);
     }
 
     static MailException ended() {

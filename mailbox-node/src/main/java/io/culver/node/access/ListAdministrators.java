@@ -2,6 +2,7 @@ package io.culver.node.access;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.Network;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -10,6 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -38,7 +40,9 @@ public record ListAdministrators(
             boolean readOnly,
             Optional<Instant> expires,
             boolean hasAccount,
-            boolean content) {}
+            boolean content,
+            List<Right> chosenRights,
+            List<Network> networks) {}
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
@@ -60,7 +64,9 @@ public record ListAdministrators(
                                         it.readOnly(),
                                         it.expires(),
                                         it.account().isPresent(),
-                                        it.rights().contains(Right.CONTENT)))
+                                        it.rights().contains(Right.CONTENT),
+                                        it.chosenRights(),
+                                        it.networks()))
                         .toList();
         return new Page(
                 page,
@@ -73,7 +79,7 @@ public record ListAdministrators(
     public void print(Page page, Output out) {
         for (Listed it : page.administrators()) {
             out.line(
-                    "%s  %s%s%s%s",
+                    "%s  %s%s%s%s%s%s",
                     it.name(),
                     it.domains().isEmpty()
                             ? "all domains"
@@ -82,7 +88,17 @@ public record ListAdministrators(
                                     .collect(Collectors.joining(" ")),
                     it.support() ? ", support" : "",
                     it.readOnly() ? ", read-only" + (it.content() ? ", reads mail" : "") : "",
-                    it.expires().map(end -> ", until " + end).orElse(""));
+                    it.expires().map(end -> ", until " + end).orElse(""),
+                    listed("rights", it.chosenRights()),
+                    listed("from", it.networks()));
         }
+    }
+
+    private static String listed(String title, List<?> values) {
+        return values.isEmpty()
+                ? ""
+                : values.stream()
+                        .map(TextForms::format)
+                        .collect(Collectors.joining(" ", ", " + title + " ", ""));
     }
 }

@@ -1,6 +1,9 @@
 package io.culver.node.access;
 
+import io.culver.accounts.credential.SecondFactors;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.model.login.Identity;
 import io.culver.node.api.Argument;
@@ -48,16 +51,33 @@ public record LogIn(
                     on.topic()
                             .administrators()
                             .check(Token.parse(TextForms.format(password).strip()));
-            return new LoggedIn(logins.begin(it.id(), Callers.of(it), it.tokenHash(), began));
+            if (on.topic().config().needsSecondFactor()) {
+                throw new MailException(
+                        MailError.PERMISSION_DENIED,
+                        "administrators need an account with a second factor for the console");
+            }
+            return new LoggedIn(
+                    logins.begin(
+                            it.id(),
+                            Callers.admitted(it, on.caller().address()),
+                            it.tokenHash(),
+                            began));
         }
         Secret whole =
                 Secret.of(
                         TextForms.format(password)
                                 + code.map(TextForms::format).orElse("").replace(" ", ""));
         Identity user = on.topic().passwordCheck().check(account.get(), whole, on.caller());
+        boolean hasFactor =
+                on.topic().secondFactors().kind(user.account()) == SecondFactors.Kind.CODES;
         Caller caller = on.topic().callers().of(user.user(), user.account());
         return new LoggedIn(
-                logins.begin(user.account().toString(), caller, user.credential(), began));
+                logins.begin(
+                        user.account().toString(),
+                        caller,
+                        user.credential(),
+                        began,
+                        Optional.of(new ConsoleLogins.Way(hasFactor, false))));
     }
 
     @Override

@@ -20,9 +20,14 @@ public final class OwnPassword {
 
     /** As {@link #check}, if the account is the caller's own. */
     public void require(Caller caller, DirectoryEntry account, Optional<Secret> password) {
-        if (caller.owns(account.account())) {
-            check(caller, account, password);
+        if (!caller.owns(account.account()) || caller.proof() == Caller.Proof.GIVEN) {
+            return;
         }
+        if (caller.proof() == Caller.Proof.NEW_LOGIN && password.isEmpty()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED, "this gives lasting access: log in anew first");
+        }
+        check(caller, account, password);
     }
 
     /**

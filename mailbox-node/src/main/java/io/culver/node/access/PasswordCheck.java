@@ -48,17 +48,10 @@ public final class PasswordCheck {
      * @param password with the one-time code at its end, if the account has a second factor
      */
     public Identity check(LoginName user, Secret password, Caller caller) {
-        InetAddress address =
-                caller.address()
-                        .map(InetSocketAddress::getAddress)
-                        .orElse(InetAddress.getLoopbackAddress());
+        InetAddress address = address(caller);
         var attempt = LoginAttempt.of(user.value(), address, password, limits);
         await(attempt);
-        var client =
-                new LoginClient(
-                        address, MECHANISM, address.isLoopbackAddress() ? "" : "TLS", "Console");
-        var request =
-                new LoginRequest(Credential.password(user, password), Optional.empty(), client);
+        LoginRequest request = request(Credential.password(user, password), address);
         try {
             return attempt.check(
                     () -> history.record(request, this::authenticate),
@@ -68,6 +61,25 @@ public final class PasswordCheck {
                     ? Token.refusal("the name, the password or the code is wrong")
                     : refusal;
         }
+    }
+
+    /** Checks what the identity provider has issued, which cannot be guessed. */
+    Identity check(Credential issued, Caller caller) {
+        return history.record(request(issued, address(caller)), authenticator::authenticate);
+    }
+
+    private static InetAddress address(Caller caller) {
+        return caller.address()
+                .map(InetSocketAddress::getAddress)
+                .orElse(InetAddress.getLoopbackAddress());
+    }
+
+    private static LoginRequest request(Credential credential, InetAddress address) {
+        return new LoginRequest(
+                credential,
+                Optional.empty(),
+                new LoginClient(
+                        address, MECHANISM, address.isLoopbackAddress() ? "" : "TLS", "Console"));
     }
 
     private void await(LoginAttempt attempt) {

@@ -29,13 +29,17 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
      * @param name absent for the operator
      * @param isUser whether the caller has logged in with the account of this name
      * @param domains in which the rights hold; empty for all
+     * @param proof of a user
+     * @param withheld whether the user is an administrator, but not with this login
      */
     public record Shown(
             Optional<LoginName> name,
             boolean isUser,
             List<Right> rights,
             List<DomainName> domains,
-            boolean readOnly) {}
+            boolean readOnly,
+            Optional<Caller.Proof> proof,
+            boolean withheld) {}
 
     @Override
     public Audit audit() {
@@ -45,15 +49,20 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
     @Override
     public Shown run(Call<AccessTopic> on) {
         Caller caller = on.caller();
+        // The command line of 0.3 cannot read the right links.
+        Right last = caller.isOperator() ? Right.SYSTEM : Right.LINKS;
         return new Shown(
                 caller.name(),
                 caller.account().isPresent(),
                 caller.rights().stream()
-                        .filter(it -> it.compareTo(Right.TOKEN) > 0)
+                        .filter(it -> it.compareTo(Right.TOKEN) > 0 && it.compareTo(last) <= 0)
                         .sorted()
                         .toList(),
                 caller.domains().stream().sorted(Comparator.comparing(DomainName::value)).toList(),
-                caller.isReadOnly());
+                caller.isReadOnly(),
+                caller.account().map(_ -> caller.proof()),
+                !caller.isAdministrator()
+                        && caller.account().flatMap(on.topic().administrators()::of).isPresent());
     }
 
     @Override

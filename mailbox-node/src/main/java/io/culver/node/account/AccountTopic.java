@@ -18,6 +18,7 @@ import io.culver.node.api.Commands;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
 import io.culver.node.expiry.MailExpiry;
+import io.culver.node.listing.People;
 import io.culver.node.transfer.StoredSources;
 import io.culver.node.transfer.TransferTopic;
 import io.culver.node.walk.AllAccounts;
@@ -46,7 +47,9 @@ public record AccountTopic(
         StoredSources sources,
         PasswordRules passwordRules,
         AllAccounts all,
-        AccountJob resync)
+        AccountJob resync,
+        People people,
+        RetentionRange retentions)
         implements Topic {
     public static final Commands<AccountTopic> COMMANDS =
             new Commands<>(
@@ -77,7 +80,8 @@ public record AccountTopic(
             MailExpiry expiry,
             TransferTopic transfers,
             PasswordRules passwordRules,
-            AllAccounts all) {
+            AllAccounts all,
+            RetentionRange retentions) {
 
         return new AccountTopic(
                 core.mail().owners(),
@@ -98,6 +102,8 @@ public record AccountTopic(
                 transfers.sources(),
                 passwordRules,
                 all,
-                all.jobs().offer(ResyncWalk.job(core.mail().lives())));
+                all.jobs().offer(ResyncWalk.job(core.mail().lives())),
+                new People(core.accounts().store().registry(), core.accounts().domains()),
+                retentions);
     }
 }

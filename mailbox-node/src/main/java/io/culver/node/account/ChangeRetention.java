@@ -45,6 +45,9 @@ public record ChangeRetention(
     @Override
     public Retained run(Call<AccountTopic> on) {
         MailSettings settings = on.topic().settings();
+        period.filter(_ -> !on.caller().hasAllDomains())
+                .flatMap(RetentionPeriod::duration)
+                .ifPresent(on.topic().retentions()::require);
         period.ifPresent(it -> settings.setRetention(account, it.duration()));
         return new Retained(settings.retention(on.accounts().find(account)));
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A limit as it is given: {@code 20G}, {@code 1.5 GB}, {@code 50000}, {@code unlimited} or {@code
  * default}. Units are powers of 1,024.
  */
-public record QuotaAmount(String value) implements TextValue {
+public record QuotaAmount(String value) implements TextValue.OrNumber {
     public static final String STORAGE =
             "The size of all mail: such as 500M or 20G, unlimited, or default.";
     public static final String MESSAGES =
@@ -27,7 +27,7 @@ public record QuotaAmount(String value) implements TextValue {
             "The number of mailboxes: such as 500, unlimited, or default.";
 
     private static final Pattern AMOUNT =
-            Pattern.compile("([0-9]{1,15}(?:\\.[0-9]{1,3})?)\\h*(?:([KMGT])(?:I?B)?|(B))?");
+            Pattern.compile("([0-9]{1,19}(?:\\.[0-9]{1,3})?)\\h*(?:([KMGT])(?:I?B)?|(B))?");
     private static final String UNITS = "KMGT";
 
     /** A size below this that has no unit was likely meant in another one. */

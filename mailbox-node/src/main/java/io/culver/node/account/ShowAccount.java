@@ -72,7 +72,8 @@ public record ShowAccount(
             Optional<AccountQuota.Use> mailboxes,
             Duration retention,
             boolean shared,
-            boolean actsForOthers) {
+            boolean actsForOthers,
+            Optional<String> person) {
         private Optional<AccountQuota> quota() {
             return storage.map(
                     it -> new AccountQuota(it, messages.orElseThrow(), mailboxes.orElseThrow()));
@@ -106,7 +107,8 @@ public record ShowAccount(
                 mail.quota().map(AccountQuota::mailboxes),
                 on.topic().settings().retention(id),
                 mail.isShared(),
-                on.topic().actingUsers().contains(id));
+                on.topic().actingUsers().contains(id),
+                on.topic().people().nameOf(id));
     }
 
     private record Mail(MailState state, Optional<AccountQuota> quota, boolean isShared) {}
@@ -156,6 +158,7 @@ public record ShowAccount(
                 "aliases: %s",
                 it.aliases().stream().map(LoginName::value).collect(Collectors.joining(" ")));
         it.quota().ifPresent(quota -> quota.print(out));
+        it.person().ifPresent(name -> out.line("person: %s", name));
         if (it.mail() != MailState.OPEN) {
             out.line("mail: %s", TextForms.format(it.mail()));
         }
@@ -169,6 +172,7 @@ public record ShowAccount(
         fields.put("aliases", it.aliases());
         it.lastLogin().ifPresent(time -> fields.put("last_login", time));
         it.quota().ifPresent(quota -> quota.addTo(fields));
+        it.person().ifPresent(name -> fields.put("person", name));
         if (it.mail() != MailState.OPEN) {
             fields.put("mail", TextForms.format(it.mail()));
         }

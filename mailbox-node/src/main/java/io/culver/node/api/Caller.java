@@ -16,6 +16,7 @@ import java.util.Set;
  * @param account the caller's own
  * @param domains in which the rights hold; empty for all
  * @param address of the client
+ * @param proof what the user must do for a change that gives lasting access
  */
 public record Caller(
         String key,
@@ -24,7 +25,17 @@ public record Caller(
         Set<Right> rights,
         Set<DomainName> domains,
         boolean isReadOnly,
-        Optional<InetSocketAddress> address) {
+        Optional<InetSocketAddress> address,
+        Proof proof) {
+    /** How a user shows that it is still they who sit at the browser. */
+    public enum Proof {
+        PASSWORD,
+        /** They have no password here. */
+        NEW_LOGIN,
+        /** They have just logged in anew. */
+        GIVEN
+    }
+
     /** The owner of the data directory, on a machine with a mailbox node. */
     public static final Caller OPERATOR =
             new Caller(
@@ -52,6 +63,17 @@ public record Caller(
         domains = Set.copyOf(domains);
     }
 
+    public Caller(
+            String key,
+            Optional<LoginName> name,
+            Optional<AccountId> account,
+            Set<Right> rights,
+            Set<DomainName> domains,
+            boolean isReadOnly,
+            Optional<InetSocketAddress> address) {
+        this(key, name, account, rights, domains, isReadOnly, address, Proof.PASSWORD);
+    }
+
     public boolean isOperator() {
         return key.equals(OPERATOR.key);
     }
@@ -74,6 +96,10 @@ public record Caller(
     }
 
     public Caller at(Optional<InetSocketAddress> client) {
-        return new Caller(key, name, account, rights, domains, isReadOnly, client);
+        return new Caller(key, name, account, rights, domains, isReadOnly, client, proof);
+    }
+
+    public Caller with(Proof needed) {
+        return new Caller(key, name, account, rights, domains, isReadOnly, address, needed);
     }
 }

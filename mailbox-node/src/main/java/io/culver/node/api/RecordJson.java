@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * Arguments and results as JSON objects. RFC 8259
@@ -106,10 +107,16 @@ public final class RecordJson {
                 return;
             }
         }
-        expect(
-                skipsUnknown,
-                path,
-                "unknown to the running Culver, which may be an earlier version");
+        if (!skipsUnknown) {
+            throw invalid(
+                    path,
+                    "unknown; the running Culver takes "
+                            + (known.isEmpty()
+                                    ? "no arguments"
+                                    : known.stream()
+                                            .map(Field::name)
+                                            .collect(Collectors.joining(", "))));
+        }
         var _ = json.skipChildren();
     }
 
@@ -157,7 +164,10 @@ public final class RecordJson {
     }
 
     private Object text(Class<?> type, String path) throws IOException {
-        expect(json.hasToken(JsonToken.VALUE_STRING), path, "must be a string");
+        boolean isNumber =
+                json.hasToken(JsonToken.VALUE_NUMBER_INT)
+                        && TextValue.OrNumber.class.isAssignableFrom(type);
+        expect(isNumber || json.hasToken(JsonToken.VALUE_STRING), path, "must be a string");
         try {
             return TextForms.parse(type, json.getText());
         } catch (IllegalArgumentException wrong) {

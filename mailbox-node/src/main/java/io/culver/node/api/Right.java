@@ -17,5 +17,10 @@ public enum Right {
     /** What mail says: imports, exports, filters and events. */
     CONTENT,
     /** What concerns all domains. Administrators of some domains never have it. */
-    SYSTEM
+    SYSTEM,
+    /**
+     * Links that log users in to the console. Only administrators who were given it by name have
+     * it.
+     */
+    LINKS
 }

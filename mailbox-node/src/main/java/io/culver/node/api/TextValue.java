@@ -6,4 +6,7 @@ package io.culver.node.api;
  */
 public interface TextValue {
     String value();
+
+    /** One that JSON may also have as a whole number, as results do. */
+    interface OrNumber extends TextValue {}
 }

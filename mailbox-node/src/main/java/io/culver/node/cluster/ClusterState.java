@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param tasks absent if the store does not respond
  * @param version that of the node which has made this report; absent before 0.4
  * @param copySince when this store was restored from a backup, until it is declared the original
+ * @param lastBackup when it began; absent before the first one
  */
 public record ClusterState(
         boolean oneProcess,
@@ -26,7 +27,8 @@ public record ClusterState(
         Optional<BucketState> bucket,
         Optional<OpenTasks> tasks,
         Optional<Version> version,
-        Optional<Instant> copySince) {
+        Optional<Instant> copySince,
+        Optional<Instant> lastBackup) {
     public enum Readiness {
         READY,
         JOINING,

@@ -7,11 +7,13 @@ import io.culver.mailbox.watch.Watches;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
+import io.culver.node.lastbackup.LastBackup;
 import io.culver.node.objects.ObjectCommands;
 import io.culver.node.objects.ObjectsTopic;
 import io.culver.node.task.OpenTasks;
 import io.culver.node.task.TaskTopic;
 import io.culver.storage.StoreLayout;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +27,8 @@ public record ClusterTopic(
         StoreCopy copy,
         Surroundings process,
         Supplier<OpenTasks> openTasks,
-        Optional<ObjectCommands> objects)
+        Optional<ObjectCommands> objects,
+        Supplier<Optional<Instant>> lastBackup)
         implements Topic {
     public static final Commands<ClusterTopic> COMMANDS =
             new Commands<>(
@@ -42,6 +45,7 @@ public record ClusterTopic(
                 core.copy(),
                 process,
                 tasks::open,
-                objects.configured());
+                objects.configured(),
+                () -> LastBackup.of(core.accounts().store().registry()).map(LastBackup::begun));
     }
 }

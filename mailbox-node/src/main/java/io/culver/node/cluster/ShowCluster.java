@@ -75,7 +75,8 @@ public record ShowCluster() implements Operation<ClusterTopic, ClusterState> {
                         .map(it -> new ClusterState.BucketState(it.buckets(), it.trouble())),
                 tasks,
                 Optional.of(Version.OWN),
-                tasks.flatMap(_ -> on.topic().copy().since()));
+                tasks.flatMap(_ -> on.topic().copy().since()),
+                tasks.flatMap(_ -> on.topic().lastBackup().get()));
     }
 
     private static List<ClusterState.MailboxNode> mailboxNodes(Ring ring, Call<ClusterTopic> on) {

@@ -21,7 +21,7 @@ import java.util.Set;
         right = Right.SYSTEM,
         takesLong = true,
         text =
-                "Removes the standard quota, the limits and the receivers of a domain. Its accounts and administrators stay.")
+                "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts and administrators stay.")
 public record RemoveDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
         implements Operation<DomainTopic, RemoveDomain.Removed> {
@@ -47,6 +47,8 @@ public record RemoveDomain(
         List<EventReceiver.Name> own =
                 receivers.of(Set.of(domain)).stream().map(EventReceiver::name).toList();
         own.forEach(receivers::remove);
+        on.topic().brands().delete(domain);
+        on.topic().audit().journal(domain).delete();
         return new Removed(
                 on.topic().domains().remove(domain),
                 own.stream().map(EventReceiver.Name::value).toList(),

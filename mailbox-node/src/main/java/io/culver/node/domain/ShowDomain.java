@@ -14,6 +14,7 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventReceiver;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,7 +33,11 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
      * @param administrators those who have the domain by its name
      * @param receivers of its events
      */
-    public record Shown(Domain domain, List<LoginName> administrators, List<String> receivers) {}
+    public record Shown(
+            Domain domain,
+            List<LoginName> administrators,
+            List<String> receivers,
+            Optional<Brands.Brand> brand) {}
 
     @Override
     public Audit audit() {
@@ -48,7 +53,8 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
                 on.topic().receivers().of(Set.of(domain)).stream()
                         .map(EventReceiver::name)
                         .map(EventReceiver.Name::value)
-                        .toList());
+                        .toList(),
+                on.topic().brands().find(domain));
     }
 
     @Override

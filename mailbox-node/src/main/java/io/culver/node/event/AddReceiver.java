@@ -39,7 +39,7 @@ public record AddReceiver(
                         option = "--kind",
                         label = "KIND",
                         text =
-                                "Only these kinds: arrived, flagged, copied, moved, deleted, quota, alarm.")
+                                "Only these kinds: arrived, flagged, copied, moved, deleted, quota, alarm. The kinds account and task are sent only if they are named.")
                 List<EventKind> kinds,
         @Argument(option = "--address", label = "URL", text = "Where events are posted.")
                 Optional<ReceiverAddress> address,
@@ -61,6 +61,27 @@ public record AddReceiver(
         this(name, domain, kinds, address, false);
     }
 
+    /** The kinds that can be chosen. */
+    public static List<String> kindNames() {
+        return EnumSet.complementOf(EnumSet.of(EventKind.LOST)).stream()
+                .map(TextForms::format)
+                .toList();
+    }
+
+    public static AddReceiver of(
+            ReceiverName name,
+            Optional<DomainName> domain,
+            List<String> kindNames,
+            Optional<ReceiverAddress> address) {
+        return new AddReceiver(
+                name,
+                domain,
+                kindNames.stream()
+                        .map(it -> (EventKind) TextForms.parse(EventKind.class, it))
+                        .toList(),
+                address);
+    }
+
     @Override
     public boolean isTask() {
         return background;
@@ -68,7 +89,7 @@ public record AddReceiver(
 
     @Override
     public Release needs() {
-        return background ? Release.V0_4 : Release.V0_3;
+        return background || EventKind.needJournal(kinds) ? Release.V0_4 : Release.V0_3;
     }
 
     /**
@@ -88,7 +109,7 @@ public record AddReceiver(
         address.ifPresent(it -> on.topic().webhooks().requireAllowed(it.uri()));
         Set<EventKind> wanted =
                 kinds.isEmpty()
-                        ? EnumSet.complementOf(EnumSet.of(EventKind.LOST))
+                        ? EnumSet.range(EventKind.ARRIVED, EventKind.ALARM)
                         : Set.copyOf(kinds);
         Receivers receivers = on.topic().receivers();
         Optional<URI> uri = address.map(ReceiverAddress::uri);
@@ -111,6 +132,9 @@ public record AddReceiver(
     }
 
     private void prepare(Call<EventTopic> on) {
+        if (EventKind.needJournal(kinds)) {
+            on.topic().calls().expect(name.in(domain));
+        }
         on.topic().naming().run(domain, on.task());
         domain.ifPresent(it -> on.topic().domains().add(it.value()));
     }

@@ -48,7 +48,7 @@ public record Event(
 
     /**
      * A message after the event; if it was deleted, before it. Only one that has arrived has the
-     * last three fields.
+     * last five fields.
      *
      * @param delivered whether an MTA brought it
      */
@@ -61,7 +61,9 @@ public record Event(
             List<String> flags,
             Optional<Boolean> delivered,
             Optional<PrivateText> sender,
-            Optional<PrivateText> subject) {}
+            Optional<PrivateText> subject,
+            Optional<PrivateText> messageId,
+            Optional<PrivateText> recipient) {}
 
     public record Place(MailboxName mailbox, long uidValidity, long uid) {}
 
@@ -146,7 +148,9 @@ public record Event(
                 names(it.flags()),
                 arrival.map(AccountEvent.Arrived::isDelivered),
                 arrival.flatMap(AccountEvent.Arrived::sender).map(PrivateText::new),
-                arrival.flatMap(AccountEvent.Arrived::subject).map(PrivateText::new));
+                arrival.flatMap(AccountEvent.Arrived::subject).map(PrivateText::new),
+                arrival.flatMap(AccountEvent.Arrived::messageId).map(PrivateText::new),
+                arrival.flatMap(AccountEvent.Arrived::recipient).map(PrivateText::new));
     }
 
     private static List<String> names(Flags flags) {

@@ -20,6 +20,7 @@ import io.culver.node.walk.WalkTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Events and their receivers.
@@ -32,7 +33,9 @@ public record EventTopic(
         Webhooks webhooks,
         AccountOwners owners,
         NameRecording naming,
-        NameList domains)
+        NameList domains,
+        DirectoryEvents directory,
+        DirectoryCalls calls)
         implements Topic {
     private static final int SECTIONS_OF_DOMAINS = 32;
 
@@ -45,7 +48,10 @@ public record EventTopic(
                             RemoveReceiver.class,
                             ListEvents.class,
                             FollowEvents.class,
-                            ConfirmEvents.class),
+                            ConfirmEvents.class,
+                            ListDirectoryEvents.class,
+                            TryReceiver.class,
+                            RenewReceiverSecret.class),
                     Map.of(
                             "receiver", "Adds and removes the programs that get events.",
                             "event", "Shows what happens in accounts, for programs."));
@@ -80,16 +86,23 @@ public record EventTopic(
                         node.meters());
         var feeds = new Feeds(environment);
         core.hooks().onCommit(feeds);
+        var receivers = new Receivers(environment, feeds);
+        var webhooks = new Webhooks(outside, core.threads(), node.clock());
+        var directory =
+                new DirectoryEvents(environment, feeds, core.accounts().store().directory());
+        core.accounts().domains().watch(directory);
         return new EventTopic(
                 feeds,
-                new Receivers(environment, feeds),
-                new Webhooks(outside, core.threads(), node.clock()),
+                receivers,
+                webhooks,
                 core.mail().owners(),
                 new NameRecording(core.accounts().names(), core.accounts().domains().index(), all),
                 new NameList(
                         core.accounts().store().registry(),
                         "receiver-domains",
-                        SECTIONS_OF_DOMAINS));
+                        SECTIONS_OF_DOMAINS),
+                directory,
+                new DirectoryCalls(environment, directory, receivers, webhooks));
     }
 
     /** All receivers, in the order of their names, by a read for each of the domains. */
@@ -104,7 +117,7 @@ public record EventTopic(
 
     @Override
     public List<Round> rounds() {
-        return feeds.rounds();
+        return Stream.concat(feeds.rounds().stream(), Stream.of(calls.round())).toList();
     }
 
     @Override

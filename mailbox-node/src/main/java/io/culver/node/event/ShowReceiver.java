@@ -30,9 +30,13 @@ public record ShowReceiver(
      * A receiver and its backlog.
      *
      * @param waitingAccounts those that may have events for it; counted up to 100,000
+     * @param waitingDirectoryEvents those of accounts and tasks; absent if none wait
      */
     public record Shown(
-            ListReceivers.Listed receiver, int waitingAccounts, Optional<LastError> lastError) {}
+            ListReceivers.Listed receiver,
+            int waitingAccounts,
+            Optional<LastError> lastError,
+            Optional<Long> waitingDirectoryEvents) {}
 
     @Override
     public Audit audit() {
@@ -46,7 +50,8 @@ public record ShowReceiver(
         return new Shown(
                 ListReceivers.Listed.of(receiver),
                 receivers.waitingAccounts(receiver),
-                receivers.lastError(receiver).map(it -> new LastError(it.time(), it.reason())));
+                receivers.lastError(receiver).map(it -> new LastError(it.time(), it.reason())),
+                Optional.of(on.topic().calls().waiting(receiver)).filter(it -> it > 0));
     }
 
     @Override
@@ -56,6 +61,8 @@ public record ShowReceiver(
         out.line(
                 "accounts with waiting events: %d%s",
                 shown.waitingAccounts(), isCut ? " or more" : "");
+        shown.waitingDirectoryEvents()
+                .ifPresent(it -> out.line("waiting events of accounts and tasks: %d", it));
         shown.lastError().ifPresent(it -> out.line("last error: %s  %s", it.time(), it.reason()));
     }
 }

@@ -52,8 +52,15 @@ final class Webhooks implements EventCaller {
 
     @Override
     public Optional<Refusal> call(EventReceiver receiver, EventBatch batch) {
+        return post(receiver, SignedCall.of(Event.allOf(batch), receiver, clock.instant()));
+    }
+
+    Optional<Refusal> test(EventReceiver receiver) {
+        return post(receiver, SignedCall.test(receiver, clock.instant()));
+    }
+
+    Optional<Refusal> post(EventReceiver receiver, SignedCall call) {
         URI address = receiver.address().orElseThrow();
-        SignedCall call = SignedCall.of(Event.allOf(batch), receiver.key(), clock.instant());
         Optional<Refusal> refusal = poster(hasTls(address)).post(address, call);
         if (refusal.isPresent()) {
             requireOpen(); // then it is not the receiver's fault

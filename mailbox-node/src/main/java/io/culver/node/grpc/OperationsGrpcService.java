@@ -17,7 +17,9 @@ import io.culver.node.api.OperationType;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
+import io.culver.node.domain.DomainAudit;
 import io.culver.node.earlier.EarlierResults;
+import io.culver.node.listing.AccountIds;
 import io.culver.node.task.TaskTopic;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.DownloadRequest;
@@ -62,13 +64,19 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     private final StoredFiles files;
     private final TaskTopic tasks;
     private final Streaming streaming;
+    private final AccountIds ids;
+    private final DomainAudit audit;
 
     public OperationsGrpcService(
             OperationDispatcher dispatcher,
             AccessTopic access,
             StoredFiles files,
             TaskTopic tasks,
-            Streaming streaming) {
+            Streaming streaming,
+            AccountIds ids,
+            DomainAudit audit) {
+        this.ids = ids;
+        this.audit = audit;
         this.dispatcher = dispatcher;
         this.tokens = access.callers();
         this.access = access.access();
@@ -93,7 +101,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
 
         return serving(headers ->
                 Optional.ofNullable(headers.get(CallHeaders.TOKEN))
-                        .map(tokens::byToken)
+                        .map(it -> tokens.byToken(it, CallHeaders.client(headers)))
                         .orElse(Caller.NOBODY));
     }
 
@@ -156,13 +164,15 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
     }
 
     /** A missing token or right is named before a wrong argument. */
-    private static Operation<?, ?> read(OperationType type, RunRequest request, Caller caller) {
+    private Operation<?, ?> read(OperationType type, RunRequest request, Caller caller) {
+        Operation<?, ?> operation;
         try {
-            return RecordJson.readArguments(type, request.getArguments());
+            operation = RecordJson.readArguments(type, request.getArguments());
         } catch (MailException invalid) {
             Access.requireAnyUse(type.description(), caller);
             throw invalid;
         }
+        return ids.resolved(operation, caller);
     }
 
     private RunResponse run(
@@ -174,6 +184,24 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
         call.name(operation.audit());
         access.check(operation, caller);
         Access.requireFiles(operation, caller, files);
+        try {
+            RunResponse last = runAllowed(call, request, operation, caller, out);
+            audit.record(operation, caller, Optional.empty());
+            return last;
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.UNAVAILABLE) {
+                audit.record(operation, caller, Optional.of(refusal.error()));
+            }
+            throw refusal;
+        }
+    }
+
+    private RunResponse runAllowed(
+            AuditedCall call,
+            RunRequest request,
+            Operation<?, ?> operation,
+            Caller caller,
+            Consumer<RunResponse> out) {
         if (request.getAsTask() && operation.isTask()) {
             return RunResponse.newBuilder().setTask(tasks.queue(operation, caller)).build();
         }

@@ -15,7 +15,7 @@ public record LastBackup(Instant begun) {
 
     /** Absent before the first backup. */
     public static Optional<LastBackup> of(Registry registry) {
-        return table(registry).find(NAME);
+        return table(registry).findIfSound(NAME);
     }
 
     /** Only logs a failure: a store that accepts no writes can still be backed up. */

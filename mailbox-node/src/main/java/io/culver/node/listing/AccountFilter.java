@@ -25,6 +25,7 @@ final class AccountFilter implements AccountWalk.Filter {
     private final Accounts accounts;
     private final AccountOwners owners;
     private final NearlyFull nearlyFull;
+    private final People people;
     private final Map<AccountId, Instant> lastLogins = new HashMap<>();
     private final Map<AccountId, Quota> quotas = new HashMap<>();
 
@@ -33,6 +34,7 @@ final class AccountFilter implements AccountWalk.Filter {
         accounts = on.accounts();
         owners = on.topic().owners();
         nearlyFull = on.topic().nearlyFull();
+        people = on.topic().people();
     }
 
     @Override
@@ -76,10 +78,15 @@ final class AccountFilter implements AccountWalk.Filter {
             quotas.putAll(
                     readAll(entries, wanted.nearlyFull() ? owners::currentQuota : owners::quota));
         }
+        Map<AccountId, Optional<String>> names =
+                wanted.usage() ? readAll(entries, people::nameOf) : Map.of();
         return entries.stream()
                 .map(it ->
                         ListedAccount.of(
-                                it, Optional.ofNullable(lastLogins.get(it.account())), quota(it)))
+                                it,
+                                Optional.ofNullable(lastLogins.get(it.account())),
+                                quota(it),
+                                names.getOrDefault(it.account(), Optional.empty())))
                 .toList();
     }
 

@@ -11,10 +11,12 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Paged;
 import io.culver.node.api.Right;
-import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -28,15 +30,27 @@ import java.util.stream.Stream;
         limitsItself = true,
         takesLong = true,
         text =
-                "Finds accounts by a login name or alias, with or without its domain, or by a part of one.")
+                "Finds accounts by a login name or alias, with or without its domain, by a part of one, or by the name of their person.")
 public record FindAccounts(
         @Argument(label = "TEXT", text = "A name, or a part of one. Case does not matter.")
                 String text,
         @Argument(option = "--domain", label = "DOMAIN", text = "Only accounts of this domain.")
                 Optional<DomainName> domain,
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
-        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit,
+        @Argument(
+                        isInCommand = false,
+                        text = "Also returns each account as account list does with usage.")
+                boolean details)
         implements Operation<ListingTopic, FindAccounts.Page>, Paged {
+    public FindAccounts(
+            String text,
+            Optional<DomainName> domain,
+            Optional<String> after,
+            Optional<Integer> limit) {
+        this(text, domain, after, limit, false);
+    }
+
     /**
      * An account that was found.
      *
@@ -46,7 +60,7 @@ public record FindAccounts(
     public record Match(LoginName account, LoginName name, boolean exact, boolean disabled) {}
 
     /** As {@link Paged} describes. */
-    public record Page(List<Match> accounts, Optional<String> next) {}
+    public record Page(List<Match> accounts, List<ListedAccount> details, Optional<String> next) {}
 
     @Override
     public Audit audit() {
@@ -56,13 +70,39 @@ public record FindAccounts(
     @Override
     public Page run(Call<ListingTopic> on) {
         var walk = new AccountWalk(on, domain);
-        var search = new NameSearch(text, walk, on);
-        List<DirectoryEntry> found =
-                new ArrayList<>(after.isEmpty() ? search.guessed() : List.of());
-        AccountWalk.Found rest = walk.read(after, Math.max(0, pageSize() - found.size()), search);
-        found.addAll(rest.entries());
+        int size = pageSize();
+        Map<DirectoryEntry, Match> found = new LinkedHashMap<>();
+        List<DirectoryEntry> people =
+                on.topic().people().find(text, walk.domains()).stream()
+                        .filter(walk::includes)
+                        .toList();
+        if (after.isEmpty()) {
+            people.forEach(
+                    it -> found.put(it, new Match(it.login(), it.login(), false, it.isDisabled())));
+        }
+        Optional<String> next = Optional.empty();
+        if (!text.strip().contains(" ")) {
+            var search = new NameSearch(text, walk, on);
+            Consumer<DirectoryEntry> add =
+                    it -> search.match(it).ifPresent(match -> found.put(it, match));
+            if (after.isEmpty()) {
+                search.guessed().forEach(add);
+            }
+            AccountWalk.Found rest = walk.read(after, Math.max(0, size - found.size()), search);
+            rest.entries().stream()
+                    .filter(it -> after.isEmpty() || !people.contains(it))
+                    .forEach(add);
+            next = rest.next();
+        }
+        var usage =
+                new ListAccounts(
+                        domain, false, false, Optional.empty(), false, true, true, after, limit);
         return new Page(
-                sorted(found.stream().flatMap(it -> search.match(it).stream())), rest.next());
+                sorted(found.values().stream()),
+                details
+                        ? new AccountFilter(usage, on).describe(List.copyOf(found.keySet()))
+                        : List.of(),
+                next);
     }
 
     private static List<Match> sorted(Stream<Match> matches) {

@@ -19,6 +19,7 @@ import java.util.function.Function;
  *     requested, or if there was none
  * @param storage in octets; absent, as are {@code messages} and {@code mailboxes}, if it was not
  *     requested, or if the account cannot be read
+ * @param person the name of its user; only beside the usage
  */
 public record ListedAccount(
         LoginName account,
@@ -28,7 +29,8 @@ public record ListedAccount(
         Optional<Instant> lastLogin,
         Optional<Usage> storage,
         Optional<Usage> messages,
-        Optional<Usage> mailboxes) {
+        Optional<Usage> mailboxes,
+        Optional<String> person) {
     /**
      * What an account has of one resource.
      *
@@ -37,7 +39,10 @@ public record ListedAccount(
     public record Usage(long used, Optional<Long> limit) {}
 
     static ListedAccount of(
-            DirectoryEntry entry, Optional<Instant> lastLogin, Optional<Quota> quota) {
+            DirectoryEntry entry,
+            Optional<Instant> lastLogin,
+            Optional<Quota> quota,
+            Optional<String> person) {
         Function<QuotaResource, Optional<Usage>> usage =
                 resource ->
                         quota.map(it ->
@@ -52,6 +57,7 @@ public record ListedAccount(
                 lastLogin,
                 usage.apply(QuotaResource.STORAGE),
                 usage.apply(QuotaResource.MESSAGE),
-                usage.apply(QuotaResource.MAILBOX));
+                usage.apply(QuotaResource.MAILBOX),
+                person);
     }
 }

@@ -14,5 +14,8 @@ public final class ListingLimits {
     /** Domains in which {@code account find} tries its text as a name. */
     public static final int GUESSED_DOMAINS = 20;
 
+    /** Accounts that a search for a person's name returns. */
+    public static final int PEOPLE = 100;
+
     private ListingLimits() {}
 }

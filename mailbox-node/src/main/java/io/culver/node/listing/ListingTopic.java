@@ -2,6 +2,7 @@ package io.culver.node.listing;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.node.access.Access;
@@ -18,17 +19,31 @@ public record ListingTopic(
         HostedDomains domains,
         NameForms forms,
         Access access,
-        NearlyFull nearlyFull)
+        NearlyFull nearlyFull,
+        People people,
+        AccountIds ids)
         implements Topic {
     public static final Commands<ListingTopic> COMMANDS =
-            new Commands<>(List.of(ListAccounts.class, FindAccounts.class), Map.of());
+            new Commands<>(
+                    List.of(
+                            ListAccounts.class,
+                            FindAccounts.class,
+                            CountAccounts.class,
+                            SetPerson.class),
+                    Map.of());
 
     public static ListingTopic of(MailboxService core, AccessTopic access, NodeJobs jobs) {
+        Registry registry = core.accounts().store().registry();
+        var people = new People(registry, core.accounts().domains());
+        core.accounts().domains().watch(people);
+        core.accounts().accounts().deletion().onErase(people::forget);
         return new ListingTopic(
                 core.mail().owners(),
                 core.accounts().domains(),
                 core.accounts().forms(),
                 access.access(),
-                new NearlyFull(core.mail().owners(), jobs));
+                new NearlyFull(core.mail().owners(), jobs),
+                people,
+                new AccountIds(core.accounts().names(), registry, access.access(), core.threads()));
     }
 }

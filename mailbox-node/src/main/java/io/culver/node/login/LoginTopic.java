@@ -11,6 +11,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.AccessTrail;
+import io.culver.node.access.ConsoleLogins;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
@@ -30,6 +31,7 @@ public record LoginTopic(
         Clock clock,
         Access access,
         AccessTrail trail,
+        ConsoleLogins logins,
         OwnPassword ownPassword)
         implements Topic {
     public static final Commands<LoginTopic> COMMANDS =
@@ -46,6 +48,8 @@ public record LoginTopic(
                             StreamSessions.class,
                             ReleaseLogins.class,
                             RemoveSecondFactor.class,
+                            RenewRecoveryCodes.class,
+                            LockOutOthers.class,
                             RevokeAppPassword.class,
                             SetSecondFactor.class,
                             ShowSecondFactor.class),
@@ -72,6 +76,7 @@ public record LoginTopic(
                 core.node().clock(),
                 access.access(),
                 access.trail(),
+                access.logins(),
                 access.ownPassword());
     }
 }

@@ -1,6 +1,7 @@
 package io.culver.node.login;
 
 import io.culver.accounts.credential.SecondFactors;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -9,6 +10,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import java.util.Optional;
 
 /** Never returns the seed. */
 @Description(
@@ -26,8 +28,9 @@ public record ShowSecondFactor(
      *
      * @param required whether the password alone is refused
      * @param codes whether it is accepted with a one-time code
+     * @param recoveryCodes how many are unused; absent without one-time codes
      */
-    public record Shown(boolean required, boolean codes) {}
+    public record Shown(boolean required, boolean codes, Optional<Integer> recoveryCodes) {}
 
     @Override
     public Audit audit() {
@@ -36,8 +39,14 @@ public record ShowSecondFactor(
 
     @Override
     public Shown run(Call<LoginTopic> on) {
-        SecondFactors.Kind kind = on.topic().secondFactors().kind(on.accounts().find(account));
-        return new Shown(kind != SecondFactors.Kind.NONE, kind == SecondFactors.Kind.CODES);
+        AccountId id = on.accounts().find(account);
+        SecondFactors factors = on.topic().secondFactors();
+        SecondFactors.Kind kind = factors.kind(id);
+        boolean hasCodes = kind == SecondFactors.Kind.CODES;
+        return new Shown(
+                kind != SecondFactors.Kind.NONE,
+                hasCodes,
+                hasCodes ? Optional.of(factors.unusedRecoveryCodes(id)) : Optional.empty());
     }
 
     @Override

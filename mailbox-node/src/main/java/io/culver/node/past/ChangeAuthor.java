@@ -69,7 +69,7 @@ public record ChangeAuthor(
         };
     }
 
-    private static ChangeAuthor of(Author author, boolean isShown) {
+    static ChangeAuthor of(Author author, boolean isShown) {
         Origin origin = author.origin();
         Optional<Origin.Login> login =
                 isShown && origin instanceof Origin.Login it ? Optional.of(it) : Optional.empty();

@@ -11,6 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.past.history.AccountPast;
+import io.culver.node.past.history.EmailSet;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -39,18 +40,29 @@ public record ComparePast(
      * One mailbox. A number is absent if the mailbox did not exist at its time.
      *
      * @param renamedTo its present name, if that is another one
+     * @param gone those of its messages from then that it lacks now
      */
     public record Mailbox(
             MailboxName name,
             Optional<MailboxName> renamedTo,
             Optional<Long> messagesThen,
-            Optional<Long> messagesNow) {
+            Optional<Long> messagesNow,
+            Optional<Long> gone) {
         private static Mailbox of(AccountPast.ThenAndNow it) {
             return new Mailbox(
                     it.name(),
                     it.now().map(MailboxState::name).filter(name -> !name.equals(it.name())),
                     it.then().map(mailbox -> mailbox.messages().count()),
-                    it.now().map(mailbox -> mailbox.messages().count()));
+                    it.now().map(mailbox -> mailbox.messages().count()),
+                    it.then()
+                            .map(past ->
+                                    EmailSet.of(past.messages())
+                                            .minus(
+                                                    it.now()
+                                                            .map(mailbox ->
+                                                                    EmailSet.of(mailbox.messages()))
+                                                            .orElseGet(EmailSet::new))
+                                            .size()));
         }
     }
 

@@ -3,8 +3,6 @@ package io.culver.node.past;
 import io.culver.mime.SentDate;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -60,11 +58,7 @@ public record FindMessages(
                 account,
                 on,
                 id -> {
-                    if (!on.topic().access().readsMail(this, on.caller())) {
-                        throw new MailException(
-                                MailError.PERMISSION_DENIED,
-                                "searching senders and subjects needs the user's consent");
-                    }
+                    Heading.requireSearchable(this, on);
                     List<Match> matches = new ArrayList<>();
                     boolean isComplete =
                             on.topic()

@@ -2,9 +2,10 @@ package io.culver.node.past;
 
 import io.culver.mime.EncodedWords;
 import io.culver.model.AccountId;
-import io.culver.model.Address;
 import io.culver.model.EmailId;
 import io.culver.model.Envelope;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.api.Call;
 import io.culver.node.api.Operation;
 import io.culver.node.api.PrivateText;
@@ -42,26 +43,22 @@ record Heading(Optional<PrivateText> from, Optional<PrivateText> subject) {
         return all;
     }
 
-    static Heading of(Envelope envelope) {
-        return new Heading(
-                envelope.from().stream().findFirst().map(Heading::text).map(Heading::shortened),
-                envelope.subject().map(EncodedWords::decode).map(Heading::shortened));
+    /** Fails with {@code PERMISSION_DENIED} unless the caller may see senders and subjects. */
+    static void requireSearchable(Operation<?, ?> operation, Call<PastTopic> on) {
+        if (!on.topic().access().readsMail(operation, on.caller())) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "searching senders and subjects needs the user's consent");
+        }
     }
 
-    private static String text(Address address) {
-        return switch (address) {
-            case Address.Group group -> EncodedWords.decode(group.name());
-            case Address.Mailbox it -> {
-                String mailbox =
-                        it.local().map(EncodedWords::decode).orElse("")
-                                + it.domain()
-                                        .map(domain -> "@" + EncodedWords.decode(domain))
-                                        .orElse("");
-                yield it.name()
-                        .map(name -> EncodedWords.decode(name) + " <" + mailbox + ">")
-                        .orElse(mailbox);
-            }
-        };
+    static Heading of(Envelope envelope) {
+        return new Heading(
+                envelope.from().stream()
+                        .findFirst()
+                        .map(EncodedWords::readable)
+                        .map(Heading::shortened),
+                envelope.subject().map(EncodedWords::decode).map(Heading::shortened));
     }
 
     private static PrivateText shortened(String text) {

@@ -3,6 +3,8 @@ package io.culver.node.past;
 import io.culver.accounts.directory.Groups;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.round.Round;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
@@ -14,6 +16,7 @@ import io.culver.node.past.history.MissingMail;
 import io.culver.node.past.history.PastLimits;
 import io.culver.node.past.history.RestoreMail;
 import io.culver.node.past.history.SupportConsent;
+import io.culver.node.past.timeline.Timelines;
 import io.culver.node.past.undo.UndoChanges;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +29,9 @@ public record PastTopic(
         RestoreMail restore,
         MissingMail missing,
         UndoChanges undo,
+        Timelines timelines,
+        AclIdentifiers identifiers,
+        UndeliveredMail undelivered,
         Replays replays,
         SupportConsent consent,
         Access access)
@@ -46,12 +52,18 @@ public record PastTopic(
                             ShowStory.class,
                             UndeleteMessages.class,
                             Undo.class,
+                            ShowTimeline.class,
+                            ShowRow.class,
+                            UndoRow.class,
+                            ListUndelivered.class,
                             WithdrawConsent.class),
                     Map.of(
+                            "timeline",
+                            "Shows what has left its place in an account, and takes it back.",
                             "account consent",
-                                    "Lets support see the senders and subjects of an account for a day.",
+                            "Lets support see the senders and subjects of an account for a day.",
                             "message",
-                                    "Finds messages, shows what happened to them, and restores deleted ones."));
+                            "Finds messages, shows what happened to them, and restores deleted ones."));
 
     public static PastTopic of(MailboxService core, AccessTopic access, SupportConsent consent) {
         AccountOwners owners = core.mail().owners();
@@ -59,6 +71,13 @@ public record PastTopic(
         Groups groups = core.accounts().accounts().groups();
         var restore =
                 new RestoreMail(owners, messages, core.mail().notices(), core.node().random());
+        var undelivered =
+                new UndeliveredMail(
+                        core.accounts().store().registry(),
+                        core.mail().settings()::retention,
+                        core.node().clock());
+        core.hooks().onUndelivered(undelivered::add);
+        core.accounts().accounts().deletion().onErase(undelivered::forget);
         return new PastTopic(
                 owners,
                 new AccountHistory(owners, groups),
@@ -66,9 +85,17 @@ public record PastTopic(
                 restore,
                 new MissingMail(owners, groups, restore),
                 new UndoChanges(owners, restore, PastLimits.UNDONE_MESSAGES),
+                new Timelines(owners, groups, restore),
+                core.mail().identifiers(),
+                undelivered,
                 new Replays(
                         PastLimits.REPLAYS, PastLimits.REPLAYS_OF_ACCOUNT, PastLimits.REPLAY_WAIT),
                 consent,
                 access.access());
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(undelivered.sweeping());
     }
 }

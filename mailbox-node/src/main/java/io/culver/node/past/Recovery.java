@@ -1,5 +1,6 @@
 package io.culver.node.past;
 
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
@@ -10,10 +11,12 @@ import io.culver.node.api.Output;
 import io.culver.node.api.TextForms;
 import io.culver.node.past.history.Recovered;
 import io.culver.node.past.history.RecoveryRun;
+import io.culver.node.past.timeline.RowRange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What a restore or an undo has done, or would do.
@@ -23,6 +26,7 @@ import java.util.function.Consumer;
  * @param kept messages and mailboxes that stay where others have put them since
  * @param shortages in a preview, what the quota has no room for
  * @param examples in a preview, some of the messages that come back
+ * @param undo the row for {@code timeline undo} that takes this result back
  */
 public record Recovery(
         boolean preview,
@@ -32,7 +36,8 @@ public record Recovery(
         List<Mailbox> mailboxes,
         long kept,
         List<Shortage> shortages,
-        List<ListedMessage> examples) {
+        List<ListedMessage> examples,
+        Optional<RowId> undo) {
     /**
      * The changes of one mailbox.
      *
@@ -109,6 +114,16 @@ public record Recovery(
     /** Does the work, if the account accepts changes; a preview fails otherwise, too. */
     static Recovery of(
             Recovers operation, Call<PastTopic> on, Consumer<Recovery> progress, Work work) {
+        return in(on.accounts().find(operation.account()), operation, on, progress, work);
+    }
+
+    /** The same in any account. */
+    static Recovery in(
+            AccountId account,
+            Recovers operation,
+            Call<PastTopic> on,
+            Consumer<Recovery> progress,
+            Work work) {
         boolean preview = operation.preview();
         var run =
                 new RecoveryRun(
@@ -116,28 +131,43 @@ public record Recovery(
                         (done, total) ->
                                 progress.accept(
                                         new Recovery(
-                                                false, done, done, total, List.of(), 0, List.of(),
-                                                List.of())));
-        return Replays.of(
-                operation.account(),
-                on,
-                account -> {
-                    on.topic().owners().statuses().requireOpen(account);
-                    Recovered it = work.on(account, run);
-                    return new Recovery(
-                            preview,
-                            it.messages(),
-                            preview ? 0 : it.messages(),
-                            it.messages(),
-                            it.mailboxes().stream().map(Mailbox::of).toList(),
-                            it.kept(),
-                            it.shortages().stream()
-                                    .map(each ->
-                                            new Shortage(
-                                                    each.resource(), each.needed(), each.free()))
-                                    .toList(),
-                            ListedMessage.of(it.examples(), account, operation, on));
-                });
+                                                false,
+                                                done,
+                                                done,
+                                                total,
+                                                List.of(),
+                                                0,
+                                                List.of(),
+                                                List.of(),
+                                                Optional.empty())));
+        return on.topic()
+                .replays()
+                .inTurn(
+                        account,
+                        () -> carryOut(account, operation, on, () -> work.on(account, run)));
+    }
+
+    private static Recovery carryOut(
+            AccountId account, Recovers operation, Call<PastTopic> on, Supplier<Recovered> work) {
+        on.topic().owners().statuses().requireOpen(account);
+        boolean preview = operation.preview();
+        AccountOwner owner = on.topic().owners().owner(account);
+        long before = owner.currentOutline().seq().value();
+        Recovered it = work.get();
+        var range = new RowRange(before + 1, owner.currentOutline().seq().value(), "");
+        return new Recovery(
+                preview,
+                it.messages(),
+                preview ? 0 : it.messages(),
+                it.messages(),
+                it.mailboxes().stream().map(Mailbox::of).toList(),
+                it.kept(),
+                it.shortages().stream()
+                        .map(each -> new Shortage(each.resource(), each.needed(), each.free()))
+                        .toList(),
+                ListedMessage.of(it.examples(), account, operation, on),
+                Optional.of(RowId.of(account, range))
+                        .filter(_ -> !preview && !it.mailboxes().isEmpty()));
     }
 
     /** Prints a line for each mailbox, and what else matters. */

@@ -50,8 +50,12 @@ public record ShowStory(
         }
     }
 
-    /** Several only if they have the same Message-ID. */
-    public record Stories(List<Story> messages) {}
+    /**
+     * Several only if they have the same Message-ID.
+     *
+     * @param undelivered attempts with that Message-ID which stored nothing
+     */
+    public record Stories(List<Story> messages, List<UndeliveredMail.Attempt> undelivered) {}
 
     /**
      * What happened to a message and its copies.
@@ -121,7 +125,11 @@ public record ShowStory(
                                     .orElseGet(
                                             () -> past.withMessageId(id, messageId.orElseThrow()));
                     List<AccountPast.Told> all = past.stories(id, emails);
-                    if (all.isEmpty()) {
+                    var undelivered =
+                            messageId
+                                    .map(it -> on.topic().undelivered().withId(id, it))
+                                    .orElse(List.of());
+                    if (all.isEmpty() && undelivered.isEmpty()) {
                         throw new MailException(
                                 MailError.NO_SUCH_MESSAGE,
                                 "The account has no such message, and had none within its retention");
@@ -129,7 +137,8 @@ public record ShowStory(
                     Map<EmailId, Heading> headings = Heading.of(emails, id, this, on);
                     var authors = ChangeAuthor.shownTo(on, id);
                     return new Stories(
-                            all.stream().map(it -> story(it, headings, authors)).toList());
+                            all.stream().map(it -> story(it, headings, authors)).toList(),
+                            undelivered);
                 });
     }
 
@@ -152,6 +161,7 @@ public record ShowStory(
 
     @Override
     public void print(Stories stories, Output out) {
+        stories.undelivered().forEach(it -> out.line("%s", it.text()));
         for (Story it : stories.messages()) {
             out.line("%s%s", TextForms.format(it.emailId()), Heading.text(it.from(), it.subject()));
             if (it.omitted() > 0) {

@@ -34,13 +34,16 @@ public record ListRules(
      *     shown
      * @param ownScript the user's own script that filters mail, after the rules or instead of them
      * @param relay whether rules can forward mail
+     * @param otherForwards where scripts that were written with another program send mail or
+     *     notifications
      */
     public record Listed(
             List<Entry> rules,
             boolean running,
             boolean edited,
             Optional<ScriptName> ownScript,
-            boolean relay) {}
+            boolean relay,
+            List<String> otherForwards) {}
 
     /** A rule with its id. */
     public record Entry(String id, Rule rule) {}
@@ -61,7 +64,8 @@ public record ListRules(
                 filters.runs(SimpleFilters.RULES),
                 script.isEmpty(),
                 filters.own(),
-                on.topic().relay().isSet());
+                on.topic().relay().isSet(),
+                filters.otherForwards());
     }
 
     @Override

@@ -15,6 +15,7 @@ final class ScriptReach {
     private final UserScripts scripts;
     private final Set<String> names = new HashSet<>();
     private final Set<String> commands = new HashSet<>();
+    private final Set<String> targets = new HashSet<>();
 
     ScriptReach(UserScripts scripts, Optional<ScriptName> first) {
         this.scripts = scripts;
@@ -23,6 +24,11 @@ final class ScriptReach {
 
     boolean has(ScriptName script) {
         return names.contains(script.value());
+    }
+
+    /** The addresses of its redirects and notifications. */
+    Set<String> targets() {
+        return targets;
     }
 
     boolean runs(String command) {
@@ -52,6 +58,9 @@ final class ScriptReach {
     private void visit(List<Call> calls) {
         for (Call call : calls) {
             commands.add(call.name());
+            if (call.name().matches("redirect|notify")) {
+                targets.add(SieveText.last(call));
+            }
             if (call.name().equals("include") && !SieveText.has("global", call)) {
                 visit(SieveText.last(call));
             } else if (call.tests().stream().noneMatch(it -> it.name().equals("false"))) {

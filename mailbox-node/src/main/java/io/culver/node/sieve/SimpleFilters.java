@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The absence note and the rules among the scripts of an account. Methods for changes return the
@@ -66,6 +68,13 @@ final class SimpleFilters {
     Optional<ScriptName> own() {
         return (isActive(RULES) ? rules().flatMap(RuleScript::own) : scripts.active())
                 .filter(it -> !it.equals(ABSENCE) && scripts.texts().containsKey(it));
+    }
+
+    /** Where the running scripts send mail, except by rules that can be shown. */
+    List<String> otherForwards() {
+        Set<String> all = new TreeSet<>(new ScriptReach(scripts, scripts.active()).targets());
+        rules().ifPresent(it -> it.rules().forEach(rule -> rule.forward().ifPresent(all::remove)));
+        return all.stream().limit(FilterLimits.RULES).toList();
     }
 
     private boolean isActive(ScriptName name) {

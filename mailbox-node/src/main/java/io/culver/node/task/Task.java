@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param interruptions how often it was continued
  * @param done of {@code total}, in any unit; the total is 0 while it is unknown
  * @param error why it failed; absent after a fault of Culver
+ * @param code the error as problems spell it
  * @param arguments without secrets and files; absent in lists
  * @param result of the operation, or until it is done its latest progress; absent in lists
  */
@@ -36,6 +37,7 @@ public record Task(
         long done,
         long total,
         Optional<MailError> error,
+        Optional<String> code,
         Optional<String> reason,
         Optional<RawJson> arguments,
         Optional<RawJson> result) {

@@ -1,13 +1,25 @@
 package io.culver.node.task;
 
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.access.Callers;
+import io.culver.node.api.Caller;
 import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.RawJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.TextForms;
+import io.culver.node.event.DirectoryEvent;
+import io.culver.node.event.DirectoryEvents;
 import java.time.Clock;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,12 +32,16 @@ final class TaskEnds {
     private final OperationDispatcher dispatcher;
     private final StoredFiles files;
     private final Clock clock;
+    private final DirectoryEvents events;
+    private final Callers callers;
 
     TaskEnds(TaskRows rows, TaskEnvironment node) {
         this.rows = rows;
         this.dispatcher = node.dispatcher();
         this.files = node.files();
         this.clock = node.clock();
+        this.events = node.events();
+        this.callers = node.callers();
     }
 
     /** The row of a task that ends now. */
@@ -39,7 +55,22 @@ final class TaskEnds {
 
     /** Makes a change that may end a task, and returns what the task is afterwards. */
     Optional<TaskRow> change(TaskRow before, UnaryOperator<TaskRow> change) {
-        Optional<TaskRow> after = rows.change(before.number(), change);
+        Map<DirectoryEvent.Change, Consumer<Boolean>> announced =
+                new EnumMap<>(DirectoryEvent.Change.class);
+        Optional<TaskRow> after =
+                rows.change(
+                        before.number(),
+                        row -> {
+                            TaskRow next = change.apply(row);
+                            end(next)
+                                    .filter(_ -> !row.state().hasEnded())
+                                    .ifPresent(end ->
+                                            announced.computeIfAbsent(
+                                                    end, _ -> announce(row, end)));
+                            return next;
+                        });
+        announced.forEach((end, outcome) ->
+                outcome.accept(after.flatMap(TaskEnds::end).equals(Optional.of(end))));
         if (after.isPresent() && after.get().state().hasEnded()) {
             dequeue(Optional.empty(), before.number());
             before.work().accountId().ifPresent(it -> dequeue(Optional.of(it), before.number()));
@@ -53,6 +84,38 @@ final class TaskEnds {
             }
         }
         return after;
+    }
+
+    static Optional<DirectoryEvent.Change> end(TaskRow row) {
+        return Optional.of(row.state())
+                .filter(TaskState::hasEnded)
+                .map(it -> DirectoryEvent.Change.valueOf(it.name()));
+    }
+
+    /** A task without an account concerns the domains of its caller. */
+    private Consumer<Boolean> announce(TaskRow row, DirectoryEvent.Change end) {
+        TaskRow.Work work = row.work();
+        Optional<LoginName> account =
+                TaskArguments.tryToRead(dispatcher, work).flatMap(TaskArguments::account);
+        return events.ending(
+                new DirectoryEvents.EndingTask(
+                        row.number(),
+                        work.operation(),
+                        end,
+                        account,
+                        work.accountId(),
+                        account.isPresent() ? Set.of() : domainsOf(work.caller())));
+    }
+
+    private Set<DomainName> domainsOf(String caller) {
+        try {
+            return callers.byKey(caller).map(Caller::domains).orElse(Set.of());
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return Set.of();
+        }
     }
 
     void dequeue(Optional<String> account, long number) {

@@ -6,6 +6,7 @@ import io.culver.node.access.Access;
 import io.culver.node.access.Callers;
 import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.StoredFiles;
+import io.culver.node.event.DirectoryEvents;
 import java.time.Clock;
 import java.util.concurrent.Executor;
 
@@ -22,4 +23,5 @@ record TaskEnvironment(
         StoredFiles files,
         StoreCopy copy,
         Executor background,
-        Clock clock) {}
+        Clock clock,
+        DirectoryEvents events) {}

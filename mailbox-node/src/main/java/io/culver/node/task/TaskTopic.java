@@ -51,9 +51,11 @@ public record TaskTopic(
                         files,
                         core.copy(),
                         node.background(),
-                        node.clock());
+                        node.clock(),
+                        access.events().directory());
         var rows = new TaskRows(store.registry(), core.secrets());
         var ends = new TaskEnds(rows, environment);
+        environment.events().askAboutTasks(it -> rows.find(it).flatMap(TaskEnds::end));
         var heartbeats = new Heartbeats(store.registry(), data, node.clock(), node.random());
         var runner = new TaskRunner(rows, ends, heartbeats, environment);
         var tasks = new Tasks(rows, ends, runner, node.peers());

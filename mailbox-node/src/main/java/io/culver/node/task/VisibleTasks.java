@@ -34,9 +34,18 @@ record VisibleTasks(Call<TaskTopic> on) {
         return caller.isOperator()
                 || row.work().caller().equals(caller.key())
                 || (caller.isAdministrator()
-                        && allowed(row)
+                        && allowed(row, asWriter(caller))
                                 .filter(it -> caller.hasAllDomains() || isOfNamedAccount(row, it))
                                 .isPresent());
+    }
+
+    /**
+     * A read-only administrator sees the state of such tasks, but no results: these can have
+     * secrets.
+     */
+    private static Caller asWriter(Caller it) {
+        return new Caller(
+                it.key(), it.name(), it.account(), it.rights(), it.domains(), false, it.address());
     }
 
     /**
@@ -49,10 +58,10 @@ record VisibleTasks(Call<TaskTopic> on) {
     }
 
     /** The task's operation, if the caller may run it. */
-    private Optional<Operation<?, ?>> allowed(TaskRow row) {
+    private Optional<Operation<?, ?>> allowed(TaskRow row, Caller caller) {
         try {
             Operation<?, ?> operation = TaskArguments.read(on.topic().dispatcher(), row.work());
-            on.topic().access().check(operation, on.caller());
+            on.topic().access().check(operation, caller);
             return Optional.of(operation);
         } catch (MailException e) {
             if (e.error() == MailError.UNAVAILABLE) {
@@ -64,7 +73,7 @@ record VisibleTasks(Call<TaskTopic> on) {
 
     /** Callers who have lost the right see the state of their task, but no longer its result. */
     Task whole(TaskRow row) {
-        Optional<Operation<?, ?>> operation = allowed(row);
+        Optional<Operation<?, ?>> operation = allowed(row, on.caller());
         return view(
                 row,
                 operation.map(TaskArguments::shown),
@@ -105,6 +114,7 @@ record VisibleTasks(Call<TaskTopic> on) {
                 share.done(),
                 share.total(),
                 row.failure().flatMap(TaskRow.Failure::error),
+                row.failure().flatMap(TaskRow.Failure::error).map(MailError::name),
                 row.failure().map(TaskRow.Failure::reason),
                 arguments,
                 result);

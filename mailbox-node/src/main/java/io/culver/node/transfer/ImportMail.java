@@ -166,6 +166,33 @@ public record ImportMail(
         return keepUids ? Release.V0_3 : Release.V0_1;
     }
 
+    /** Of a file or of a server, without further options. */
+    public static ImportMail of(
+            LoginName account,
+            Optional<StoredFile> file,
+            Optional<String> from,
+            Optional<String> user,
+            Optional<Secret> password) {
+        Optional<String> none = Optional.empty();
+        return new ImportMail(
+                account,
+                Optional.empty(),
+                file,
+                none,
+                from,
+                user,
+                password,
+                none,
+                List.of(),
+                false,
+                false,
+                none,
+                none,
+                none,
+                false,
+                false);
+    }
+
     @Override
     public Audit audit() {
         return Audit.of("import-mail").withAccount(account);

@@ -42,7 +42,7 @@ class CallersTest {
             new Administrators(store.registry(), Peers.NONE, clock, random);
     private final ConsoleLogins logins =
             new ConsoleLogins(store.registry(), store.grants(), clock, random);
-    private final Callers callers = new Callers(administrators, logins, store.directory());
+    private final Callers callers = new Callers(administrators, logins, store.directory(), false);
 
     @Test
     void refusesATokenOfYesterday() {

@@ -24,6 +24,7 @@ import io.culver.model.login.ThrottleLimits;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
 import io.culver.node.access.AddAdministrator;
+import io.culver.node.access.ConsoleConfig;
 import io.culver.node.access.LogIn;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Continuation;
@@ -95,7 +96,10 @@ public final class TestNode implements AutoCloseable {
                         usual.passwordRules(),
                         usual.sieve(),
                         usual.relay(),
-                        usual.site());
+                        usual.site(),
+                        ConsoleConfig.STANDARD,
+                        Optional.empty(),
+                        RetentionRange.ANY);
         node =
                 new MailboxNode(
                         mailbox,

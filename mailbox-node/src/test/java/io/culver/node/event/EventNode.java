@@ -44,6 +44,7 @@ import io.culver.model.login.LoginRequest;
 import io.culver.model.login.PastLogins;
 import io.culver.model.login.ThrottleLimits;
 import io.culver.node.access.AccessTopic;
+import io.culver.node.access.ConsoleConfig;
 import io.culver.node.api.Call;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Operation;
@@ -107,7 +108,13 @@ final class EventNode implements AutoCloseable {
                         meters,
                         TracerProvider.noop().get("test"));
         topic = EventTopic.of(service, outside);
-        access = AccessTopic.of(service, topic, _ -> false, ThrottleLimits.STANDARD);
+        access =
+                AccessTopic.of(
+                        service,
+                        topic,
+                        _ -> false,
+                        ThrottleLimits.STANDARD,
+                        ConsoleConfig.STANDARD);
         dispatcher =
                 new OperationDispatcher(
                         accounts(), service.accounts().store().directory(), service.node().peers());

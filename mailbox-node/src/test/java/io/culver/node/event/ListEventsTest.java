@@ -74,7 +74,9 @@ class ListEventsTest {
                         List.of(),
                         Optional.of(true),
                         Optional.of(new PrivateText("eve@example.com")),
-                        Optional.of(new PrivateText("Grüße <b>\""))),
+                        Optional.of(new PrivateText("Grüße <b>\"")),
+                        Optional.empty(),
+                        Optional.empty()),
                 event.message().orElseThrow());
         assertEquals(clock.instant(), event.time());
         assertEquals(node.owners().lastChange(ada).value(), event.number());

@@ -3,10 +3,14 @@ package io.culver.mailbox.grpc;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Undelivered;
 import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
+import io.culver.proto.mailbox.v1.NoteUndeliveredRequest;
+import io.culver.proto.mailbox.v1.NoteUndeliveredResponse;
 import io.culver.proto.mailbox.v1.RememberRequest;
 import io.culver.proto.mailbox.v1.RememberResponse;
 import io.culver.proto.server.Unary;
@@ -17,7 +21,9 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The gRPC service {@code culver.mailbox.v1.Filters}. */
 public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
@@ -26,9 +32,12 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
     private static final Pattern KEY = Pattern.compile("[0-9a-f]{32}");
 
     private final AccountOwners owners;
+    private final BiConsumer<AccountId, Undelivered> undelivered;
     private final Clock clock;
 
-    public FiltersGrpcService(AccountOwners owners, Clock clock) {
+    public FiltersGrpcService(
+            AccountOwners owners, BiConsumer<AccountId, Undelivered> undelivered, Clock clock) {
+        this.undelivered = undelivered;
         this.owners = owners;
         this.clock = clock;
     }
@@ -50,5 +59,22 @@ public final class FiltersGrpcService extends FiltersGrpc.FiltersImplBase {
         AccountOwner owner = owners.owner(IdCodec.accountId(request.getAccountId()));
         owner.executeAll(List.of(new Request.RememberIds(expiries, now)));
         Unary.answer(response, RememberResponse.getDefaultInstance());
+    }
+
+    @Override
+    public void noteUndelivered(
+            NoteUndeliveredRequest request, StreamObserver<NoteUndeliveredResponse> response) {
+        AccountId account = IdCodec.accountId(request.getAccountId());
+        var _ = owners.owner(account).cachedOutline(); // fails if there is no such account
+        Undelivered.Reason reason =
+                Stream.of(Undelivered.Reason.values())
+                        .filter(it -> it.name().equals(request.getReason()))
+                        .findAny()
+                        .orElseThrow(() -> new MailException(MailError.INVALID, "Unknown reason"));
+        undelivered.accept(
+                account,
+                new Undelivered(
+                        reason, request.getFrom(), request.getSubject(), request.getMessageId()));
+        Unary.answer(response, NoteUndeliveredResponse.getDefaultInstance());
     }
 }

@@ -69,7 +69,8 @@ public final class WorkInterceptor implements ServerInterceptor {
                     case "Messages/SettleAppend",
                             "Changes/Since",
                             "Changes/News",
-                            "Filters/Remember" ->
+                            "Filters/Remember",
+                            "Filters/NoteUndelivered" ->
                             Job.Kind.SEQUEL;
                     case "Changes/Vanished", "Directory/FindRecipient", "Quotas/HasRoom" ->
                             Job.Kind.COMMAND;

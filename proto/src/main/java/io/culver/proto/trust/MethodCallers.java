@@ -29,7 +29,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Admission   | mailbox              | ListHeld Release
             culver.mailbox.v1.Admission   | mailbox              | JudgeAddress AddToAddress
             culver.mailbox.v1.Dialogues   | frontend-imap lmtp mailbox | Follow
-            culver.mailbox.v1.Filters     | lmtp                 | Remember
+            culver.mailbox.v1.Filters     | lmtp                 | Remember NoteUndelivered
             culver.mailbox.v1.Mailboxes   | frontend-imap lmtp   | Create
             culver.mailbox.v1.Mailboxes   | frontend-imap        | List Open Status Delete
             culver.mailbox.v1.Mailboxes   | frontend-imap        | Rename Subscribe Metadata

@@ -4,6 +4,7 @@ import io.culver.model.Network;
 import io.culver.node.api.OutsideAddresses;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -17,7 +18,9 @@ public record HttpSettings(
         @Property(name = "culver.http.key") String key,
         @Property(name = "culver.http.trusted-proxies") String trustedProxies,
         @Property(name = "culver.http.calls-per-second") int callsPerSecond,
-        @Property(name = "culver.http.private-targets") String privateTargets) {
+        @Property(name = "culver.http.private-targets") String privateTargets,
+        @Property(name = "culver.http.shortest-retention") Duration shortestRetention,
+        @Property(name = "culver.http.longest-retention") Duration longestRetention) {
     public List<Network> proxies() {
         return networks("culver.http.trusted-proxies", trustedProxies);
     }

@@ -85,6 +85,7 @@ public final class Settings implements AutoCloseable {
                         ImapSettings.class,
                         Pop3Settings.class,
                         HttpSettings.class,
+                        ConsoleSettings.class,
                         NameSettings.class,
                         LmtpSettings.class,
                         AuthSettings.class,
@@ -129,6 +130,10 @@ public final class Settings implements AutoCloseable {
 
     public Pop3Settings pop3() {
         return bound(Pop3Settings.class);
+    }
+
+    public ConsoleSettings console() {
+        return bound(ConsoleSettings.class);
     }
 
     public HttpSettings http() {

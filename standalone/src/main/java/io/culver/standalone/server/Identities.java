@@ -6,12 +6,14 @@ import io.culver.accounts.source.LoginMethod;
 import io.culver.accounts.source.certificate.ClientCertificates;
 import io.culver.accounts.source.ldap.LdapConfig;
 import io.culver.accounts.source.ldap.LdapPasswords;
+import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.source.oidc.OpenIdConfig;
 import io.culver.accounts.source.oidc.OpenIdConfig.Introspection;
 import io.culver.accounts.source.oidc.OpenIdProvider;
 import io.culver.model.Secret;
 import io.culver.model.login.Credential;
 import io.culver.standalone.config.ConfigurationException;
+import io.culver.standalone.config.ConsoleSettings;
 import io.culver.standalone.config.LdapSettings;
 import io.culver.standalone.config.LoginSettings;
 import io.culver.standalone.config.OidcSettings;
@@ -61,12 +63,35 @@ final class Identities {
             Settings settings, Clock clock, Closers closers) {
         Map<String, LoginMethod> methods = new HashMap<>();
         if (!settings.oidc().issuer().isEmpty()) {
-            methods.put(Credential.TOKEN, closers.add(provider(settings.oidc(), clock)));
+            OpenIdProvider provider = closers.add(provider(settings.oidc(), clock));
+            methods.put(Credential.TOKEN, provider);
+            registration(settings.console())
+                    .ifPresent(it -> methods.put(CodeFlow.METHOD, provider.codeFlow(it, clock)));
+        } else if (!settings.console().clientId().isEmpty()) {
+            throw new ConfigurationException(
+                    "culver.oidc.issuer is empty: culver.console.client-id needs it");
         }
         if (!settings.login().clientAuthority().isEmpty()) {
             methods.put(Credential.CERTIFICATE, certificates(settings.login(), clock));
         }
         return methods;
+    }
+
+    private static Optional<CodeFlow.Registration> registration(ConsoleSettings console) {
+        if (console.clientId().isEmpty()) {
+            return Optional.empty();
+        }
+        URI address =
+                console.checkedAddress()
+                        .orElseThrow(() ->
+                                new ConfigurationException(
+                                        "culver.console.address is empty: the provider sends browsers back to it"));
+        return Optional.of(
+                new CodeFlow.Registration(
+                        console.clientId(),
+                        secret("culver.console.client-secret-file", console.clientSecretFile()),
+                        words(console.scope()),
+                        address.resolve("/login/sso/back")));
     }
 
     private static LoginMethod certificates(LoginSettings login, Clock clock) {

@@ -12,6 +12,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.QuotaLimits;
 import io.culver.node.MailboxNode;
 import io.culver.node.NodeSettings;
+import io.culver.node.account.RetentionRange;
 import io.culver.node.api.Surroundings;
 import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.sieve.RelaySetting;
@@ -160,7 +161,11 @@ final class MailboxRole {
                 settings.accounts().passwordRules(),
                 new SieveLanguage(settings.filters().limits()),
                 new RelaySetting(!settings.lmtp().relay().isEmpty()),
-                new SitePort(process).config());
+                new SitePort(process).config(),
+                settings.console().config(),
+                settings.console().notices(),
+                new RetentionRange(
+                        settings.http().shortestRetention(), settings.http().longestRetention()));
     }
 
     private MailboxServiceConfig config() {

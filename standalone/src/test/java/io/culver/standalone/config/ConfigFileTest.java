@@ -261,7 +261,19 @@ class ConfigFileTest {
                 new ImapSettings("::1", 1, 2, "c", "k", "d", true, false, false, true, "::2", 5, 7),
                 settings.imap());
         assertEquals(new LmtpSettings(true, "l", 9, "s", "p", "x", true, "r"), settings.lmtp());
-        assertEquals(new HttpSettings(true, "ha", 443, "hc", "hk", "tp", 5, "pt"), settings.http());
+        assertEquals(
+                new HttpSettings(
+                        true,
+                        "ha",
+                        443,
+                        "hc",
+                        "hk",
+                        "tp",
+                        5,
+                        "pt",
+                        Duration.ZERO,
+                        Duration.ofDays(36525)),
+                settings.http());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());
         assertEquals(

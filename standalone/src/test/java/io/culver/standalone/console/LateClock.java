@@ -6,11 +6,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/** The system's clock, which a test can set back while it gives accounts a past. */
-final class LateClock extends Clock {
+/** The system's clock, which a test can set back or ahead. */
+public final class LateClock extends Clock {
     private volatile Duration lag = Duration.ZERO;
 
-    void lag(Duration behind) {
+    public void lag(Duration behind) {
         lag = behind;
     }
 
@@ -26,6 +26,6 @@ final class LateClock extends Clock {
 
     @Override
     public Clock withZone(ZoneId zone) {
-        throw new UnsupportedOperationException("the server needs no zone");
+        return zone.equals(getZone()) ? this : Clock.offset(Clock.system(zone), lag.negated());
     }
 }

@@ -114,4 +114,15 @@ class OpenApiTest {
     private static boolean containsAll(JsonNode all, JsonNode some) {
         return all.valueStream().toList().containsAll(some.valueStream().toList());
     }
+
+    @Test
+    void speaksOfFieldsAndResults() throws IOException {
+        assertEquals(
+                List.of(),
+                Files.readAllLines(PUBLISHED).stream()
+                        .filter(it ->
+                                it.matches(
+                                        ".*\"(summary|description)\".*(--[a-z]|exit code|[Pp]rint).*"))
+                        .toList());
+    }
 }

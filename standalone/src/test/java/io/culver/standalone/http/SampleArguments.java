@@ -133,6 +133,7 @@ final class SampleArguments {
         return switch (type.getSimpleName()) {
             case "Instant" -> domains.then.toString();
             case "MailboxName" -> "INBOX";
+            case "RowId" -> domains.row;
             case "ScriptText" -> "keep;";
             case "StoredFile" -> domains.upload();
             case "int", "long", "Integer", "Long" -> 1;

@@ -28,6 +28,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,6 +68,10 @@ final class ServedApi implements AutoCloseable {
     }
 
     ServedApi(Path data, Map<String, Object> more) throws IOException {
+        this(data, more, Clock.systemUTC());
+    }
+
+    ServedApi(Path data, Map<String, Object> more, Clock clock) throws IOException {
         Map<String, Object> keys = new HashMap<>();
         keys.put("culver.data", data.toString());
         keys.put("culver.imap.port", 0);
@@ -77,7 +82,7 @@ final class ServedApi implements AutoCloseable {
         keys.put("culver.http.calls-per-second", 100_000);
         keys.put("culver.http.trusted-proxies", "127.0.0.1");
         keys.putAll(more);
-        server = CulverServer.start(Settings.of(keys));
+        server = CulverServer.start(Settings.of(keys), clock);
         administration = server.administration().orElseThrow();
     }
 

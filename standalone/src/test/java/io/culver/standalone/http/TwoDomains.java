@@ -46,6 +46,9 @@ final class TwoDomains implements AutoCloseable {
     final long otherTask;
     final long ownTask;
 
+    /** The row in which the user of the other domain has deleted a message of Ada's. */
+    final String row;
+
     /** A moment at which all mail was there. */
     final Instant then;
 
@@ -55,6 +58,7 @@ final class TwoDomains implements AutoCloseable {
     TwoDomains(Path data, Map<String, Object> store) throws IOException {
         Map<String, Object> keys = new HashMap<>(store);
         keys.put("culver.warm-up", false);
+        keys.put("culver.console.address", "https://mail.example");
         api = new ServedApi(data, keys);
         root = api.administrator("root", false, false);
         String neighbour = api.administrator("zebra-panel", false, false, OWN + ".org", OTHER);
@@ -75,6 +79,9 @@ final class TwoDomains implements AutoCloseable {
         }
         zed = api.imap(ZED);
         then = exchangeMail();
+        row = as("timeline show", "account", ADA).at("/rows/0/id").asText();
+        as("account person", "account", ZED, "person", "Zebra Zed");
+        as("domain brand", "domain", OTHER, "name", "zebra Mail");
         otherSession = as("session list", "account", ZED).at("/sessions/0/id").asText();
         Answer task = api.call(neighbour, "account verify", "account", add("idle@" + OTHER));
         otherTask = task.json().get("task").asLong();

@@ -21,11 +21,11 @@ class ModelledOperationsTest {
     private static final Map<String, String> NOT_MODELLED =
             Map.of(
                     "concerns logins or callers, and the model has one password and no administrators: AccessMatrixTest, OwnAccountTest",
-                    "account app-password add, account app-password revoke, account consent give, account consent withdraw, account disable, account enable, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, limit release, second-factor begin, second-factor confirm, second-factor remove, session end",
+                    "account app-password add, account app-password revoke, account consent give, account consent withdraw, account disable, account enable, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, console link, console lock-out, console sso-end, account login-link, support add, support remove, second-factor recovery-codes, limit release, second-factor begin, second-factor confirm, second-factor remove, session end",
                     "changes where later mail goes, and the model delivers by login name to INBOX: SieveDeliveryTest, RecipientsTest",
                     "absence set, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
                     "commits to the log as clients do, which the simulation of frontend-imap has, with restores to a moment",
-                    "account bring-back, account restore, account undo, mailbox create, mailbox delete, mailbox rename, mailbox seen, mailbox use, message undelete",
+                    "account bring-back, account restore, account undo, mailbox create, mailbox delete, mailbox rename, mailbox seen, mailbox use, message undelete, timeline undo",
                     "sets limits and times that the model never reaches: DomainsTest, TrashAndJunkTest",
                     "account expiry, account quota, account retention, domain add, domain recount, domain remove, domain set",
                     "the model has no groups, and one form of names: MoveAccountTest, NameFormCommandTest",
@@ -35,7 +35,7 @@ class ModelledOperationsTest {
                     "needs the history of a standby: StandbyTest",
                     "site erase, site restore",
                     "changes no mail, number or right",
-                    "dialogue start, dialogue stop, event confirm, export, file clear, file delete, receiver remove, search verify",
+                    "dialogue start, dialogue stop, event confirm, export, file clear, file delete, receiver remove, receiver renew, receiver test, account person, domain brand, search verify",
                     "runs at the beginning or the end of each seed",
                     "account verify, receiver add");
 

@@ -51,6 +51,11 @@ final class ClaimRules {
         if (!values(claims, "scope", "scp").containsAll(config.scopes())) {
             throw refusal("The token lacks a required scope");
         }
+        return checkUser(claims);
+    }
+
+    /** The same for the rules about the user alone, which hold for ID tokens, too. */
+    LoginName checkUser(JWTClaimsSet claims) {
         requireOne(config.contexts(), claims, "acr");
         requireOne(config.methods(), claims, "amr");
         return user(claims);

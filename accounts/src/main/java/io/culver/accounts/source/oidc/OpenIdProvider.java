@@ -59,6 +59,7 @@ public final class OpenIdProvider implements LoginMethod, AutoCloseable {
     private final DefaultJWTProcessor<SecurityContext> signatures = new DefaultJWTProcessor<>();
     private final TokenIntrospection introspection;
     private final ClaimRules rules;
+    private final ProviderMetadata metadata;
 
     /**
      * Sends no request before the first login.
@@ -72,8 +73,7 @@ public final class OpenIdProvider implements LoginMethod, AutoCloseable {
         this.config = config;
         requests = new ProviderRequests(config.trust());
         String issuer = config.issuer().toString();
-        var metadata =
-                new ProviderMetadata(config.issuer(), requests, clock, new Outage(log, issuer));
+        metadata = new ProviderMetadata(config.issuer(), requests, clock, new Outage(log, issuer));
         signatures.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, metadata));
         signatures.setJWSTypeVerifier(
                 new DefaultJOSEObjectTypeVerifier<>(
@@ -83,6 +83,12 @@ public final class OpenIdProvider implements LoginMethod, AutoCloseable {
                 new TokenIntrospection(
                         config.client(), metadata, requests, new Outage(log, issuer));
         rules = new ClaimRules(config, clock);
+    }
+
+    /** The logins of browsers at this provider. */
+    public CodeFlow codeFlow(CodeFlow.Registration client, Clock clock) {
+        return new CodeFlow(
+                config, client, metadata, requests, signatures.getJWSKeySelector(), clock);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
@@ -57,6 +58,11 @@ final class ProviderRequests implements AutoCloseable {
 
     /** Sends a request, and returns the JSON object of the response. */
     Map<String, Object> send(HttpRequest.Builder request) throws IOException {
+        return send(request, Set.of(200));
+    }
+
+    Map<String, Object> send(HttpRequest.Builder request, Set<Integer> statuses)
+            throws IOException {
         HttpRequest complete = request.setHeader("Accept", "application/json").build();
         if (!isSafe(complete.uri())) {
             throw new IOException(complete.uri() + " is not an https address");
@@ -66,7 +72,7 @@ final class ProviderRequests implements AutoCloseable {
         }
         try {
             HttpResponse<byte[]> response = await(complete);
-            if (response.statusCode() != 200) {
+            if (!statuses.contains(response.statusCode())) {
                 throw new IOException(complete.uri() + " responds " + response.statusCode());
             }
             return JSONObjectUtils.parse(new String(response.body(), StandardCharsets.UTF_8));

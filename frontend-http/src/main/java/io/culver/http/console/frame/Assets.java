@@ -10,12 +10,15 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Stylesheets, script and icon. A link has a hash of its file, so browsers may keep that. */
 public final class Assets {
     private record Asset(Response response, int hash) {}
 
     private static final String PATH = "/assets/";
+    private static final Pattern COLOUR = Pattern.compile(PATH + "colour-(\\p{XDigit}{6})\\.css");
     private static final String OWN = "/io/culver/http/console/";
     private static final Map<String, Asset> ALL =
             Map.of(
@@ -33,7 +36,18 @@ public final class Assets {
                 + HexFormat.of().toHexDigits(Objects.requireNonNull(ALL.get(name)).hash());
     }
 
+    /** The stylesheet for a colour such as {@code #1f5c73}. */
+    public static String linkOfColour(String colour) {
+        return PATH + "colour-" + colour.substring(1) + ".css";
+    }
+
     public static Optional<Response> at(String path) {
+        Matcher colour = COLOUR.matcher(path);
+        if (colour.matches()) {
+            return Optional.of(
+                    Response.of(200, "text/css", Colour.stylesheet(colour.group(1)))
+                            .with("Cache-Control", "max-age=86400"));
+        }
         return Optional.of(path)
                 .filter(it -> it.startsWith(PATH))
                 .map(it -> ALL.get(it.substring(PATH.length())))

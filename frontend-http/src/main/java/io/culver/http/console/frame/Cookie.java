@@ -15,6 +15,8 @@ public enum Cookie {
     LOGIN,
     /** The number of a preview, and the key of its file, which addresses must not show. */
     UPLOAD,
+    /** A login at the OpenID provider that has begun. It must come back from that site. */
+    SIGN_ON,
     LANGUAGE,
     THEME,
     ZONE,
@@ -36,7 +38,7 @@ public enum Cookie {
         String life =
                 value.isEmpty()
                         ? "; Max-Age=0"
-                        : this == LOGIN || this == UPLOAD
+                        : this == LOGIN || this == UPLOAD || this == SIGN_ON
                                 ? ""
                                 : "; Max-Age=" + PREFERENCE_LIFE.toSeconds();
         return response.with(
@@ -44,7 +46,8 @@ public enum Cookie {
                 nameFor(request)
                         + "="
                         + value
-                        + "; Path=/; HttpOnly; SameSite=Strict"
+                        + "; Path=/; HttpOnly; SameSite="
+                        + (this == SIGN_ON ? "Lax" : "Strict")
                         + (request.isSecure() ? "; Secure" : "")
                         + life);
     }

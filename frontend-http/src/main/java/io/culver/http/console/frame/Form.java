@@ -64,6 +64,14 @@ public record Form(Map<String, List<String>> fields, ZoneId zone) {
                 .map(it -> checked(name, it, text -> type.cast(TextForms.parse(type, text))));
     }
 
+    /** The values of a field that is repeated. */
+    public <T> List<T> all(String name, Class<T> type) {
+        return fields.getOrDefault(name, List.of()).stream()
+                .distinct()
+                .map(it -> checked(name, it, text -> type.cast(TextForms.parse(type, text))))
+                .toList();
+    }
+
     public <T> T required(String name, Class<T> type) {
         return optional(name, type).orElseThrow(() -> missing(name));
     }

@@ -1,10 +1,12 @@
 package io.culver.http.console.frame;
 
+import io.culver.http.web.Request;
 import io.culver.node.api.TextForms;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Addresses within the console. */
 public final class Link {
@@ -26,6 +28,15 @@ public final class Link {
             }
         }
         return query.toString();
+    }
+
+    /** The path with the query of a request. */
+    public static String withQueryOf(Request request, String path) {
+        return to(
+                path,
+                request.query().entrySet().stream()
+                        .flatMap(it -> Stream.of(it.getKey(), it.getValue().getFirst()))
+                        .toArray());
     }
 
     private static String encoded(Object value) {

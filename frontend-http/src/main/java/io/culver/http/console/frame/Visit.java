@@ -7,17 +7,22 @@ import io.culver.http.console.text.Words;
 import io.culver.http.web.Backend;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
+import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.access.ShowCaller;
 import io.culver.node.account.ShowAccount;
+import io.culver.node.api.Caller;
 import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.Right;
+import io.culver.node.domain.ShowLook;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.login.ShowSecondFactor;
+import io.grpc.StatusRuntimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +43,7 @@ public final class Visit {
     private final Preferences preferences;
     private final Words words;
     private Form form;
+    private Optional<ShowLook.Look> look = Optional.empty();
     private Optional<ShowCaller.Shown> caller = Optional.empty();
     private Optional<Failure> failure = Optional.empty();
 
@@ -73,6 +79,11 @@ public final class Visit {
      * so its state decides.
      */
     public Failure explain(MailError error, String said) {
+        return explain(error, said, request.path());
+    }
+
+    /** The same with the texts of another path. */
+    public Failure explain(MailError error, String said, String path) {
         Optional<LoginName> account = otherAccount().or(this::ownAccount);
         if (error == MailError.UNAVAILABLE && account.isPresent()) {
             try {
@@ -84,12 +95,44 @@ public final class Visit {
                 // The node is away, as the refusal says.
             }
         }
-        return Failure.of(error, said, request.path(), words.language());
+        return Failure.of(error, said, path, words.language());
     }
 
     /** The next page shows it, and has its status. */
     public void fail(Failure why) {
         failure = Optional.of(why);
+    }
+
+    /** Culver's own look if the brand cannot be read: the page may be about just that failure. */
+    public ShowLook.Look look(boolean withLogo) {
+        var show =
+                new ShowLook(
+                        request.header("host")
+                                .map(it -> it.replaceFirst(":[0-9]+$", ""))
+                                .filter(it -> it.matches("[-.a-zA-Z0-9]{1,200}"))
+                                .map(DomainName::new),
+                        withLogo);
+        try {
+            return caller.isPresent() ? run(show) : runWithoutToken(show);
+        } catch (MailException | StatusRuntimeException _) {
+            return ShowLook.Look.PLAIN;
+        }
+    }
+
+    /** The same for templates, by one call for the whole page. */
+    public ShowLook.Look look() {
+        look = look.or(() -> Optional.of(look(false)));
+        return look.orElseThrow();
+    }
+
+    /** What the caller must do for a change that gives lasting access to their own account. */
+    public Caller.Proof proof() {
+        return caller.flatMap(ShowCaller.Shown::proof).orElse(Caller.Proof.PASSWORD);
+    }
+
+    /** As {@link Backend#certificates}. */
+    public Map<String, Duration> certificates() {
+        return backend.certificates();
     }
 
     public Request request() {

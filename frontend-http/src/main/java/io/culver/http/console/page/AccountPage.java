@@ -11,6 +11,7 @@ import io.culver.node.account.QuotaAmount;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.login.ListLogins;
 import io.culver.node.login.ShowSecondFactor;
+import io.culver.node.past.ShowHistory;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,9 +39,9 @@ final class AccountPage {
                         "account", account,
                         "factor", visit.run(new ShowSecondFactor(name)),
                         "logins", visit.run(new ListLogins(name)),
-                        "sessions", DevicesPage.sessions(visit),
+                        "sessions", SafetyPage.sessions(visit),
                         "changes",
-                                isReadable
+                                isReadable && visit.may(ShowHistory.class)
                                         ? HistoryPage.changes(
                                                         visit, Optional.empty(), LATEST_CHANGES)
                                                 .entries()

@@ -6,36 +6,26 @@ import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
-import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.account.AddAccounts;
+import io.culver.node.account.UndeleteAccount;
 import io.culver.node.api.StoredFile;
-import io.culver.node.listing.ListAccounts;
-import io.culver.node.listing.ListedAccount;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Lists accounts, and adds them. */
 public final class AccountsPage {
-    /** Which accounts the list has. */
-    public enum Filter {
-        ALL,
-        NEARLY_FULL,
-        UNUSED,
-        DISABLED
-    }
-
-    private static final Duration UNUSED_FOR = Duration.ofDays(365);
 
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/accounts", AccountsPage::list)
                             .orElse(visit -> visit.show("accounts", Map.of())),
+                    Route.get("/accounts/csv", visit -> AccountTable.of(visit).csv()),
+                    Route.post("/accounts/several", SeveralAccounts::act, AccountsPage::list),
+                    Route.get("/accounts/undelete", AccountsPage::deleted),
+                    Route.post("/accounts/undelete", AccountsPage::undelete, AccountsPage::deleted),
                     Route.get("/accounts/add", AccountsPage::form),
                     Route.post("/accounts/add", AccountsPage::add, AccountsPage::form),
                     Route.post("/accounts/preview", AccountsPage::preview, AccountsPage::form),
@@ -44,38 +34,17 @@ public final class AccountsPage {
     private AccountsPage() {}
 
     private static Response list(Visit visit) {
-        Optional<DomainName> domain = visit.form().typed("domain", DomainName::new);
-        Filter filter = visit.form().optional("filter", Filter.class).orElse(Filter.ALL);
-        Optional<Instant> unusedSince =
-                Optional.of(visit.words().now().minus(UNUSED_FOR))
-                        .filter(_ -> filter == Filter.UNUSED);
-        Listing<ListedAccount> accounts =
-                Listing.of(
-                        visit,
-                        (after, limit) -> {
-                            var page =
-                                    visit.run(
-                                            new ListAccounts(
-                                                    domain,
-                                                    filter == Filter.DISABLED,
-                                                    filter == Filter.NEARLY_FULL,
-                                                    unusedSince,
-                                                    false,
-                                                    true,
-                                                    true,
-                                                    after,
-                                                    limit));
-                            return new Listing<>(page.accounts(), page.next());
-                        });
-        return visit.show(
-                "accounts",
-                Map.of(
-                        "accounts",
-                        new Listing<>(
-                                accounts.entries().stream()
-                                        .sorted(Comparator.comparing(it -> it.account().value()))
-                                        .toList(),
-                                accounts.next())));
+        return AccountTable.of(visit).show();
+    }
+
+    private static Response deleted(Visit visit) {
+        return visit.show("undelete", Map.of());
+    }
+
+    private static Response undelete(Visit visit) {
+        LoginName name = visit.form().requiredTyped("name", LoginName::new);
+        var _ = visit.run(new UndeleteAccount(name));
+        return Response.seeOther(Link.to("/account", "account", name, "done", "undeleted"));
     }
 
     private static Response form(Visit visit) {
@@ -92,7 +61,7 @@ public final class AccountsPage {
         if (!visit.administers(AddAccounts.class)) { // before the file takes memory
             throw Failure.of(403, "error.permission-denied").refusal();
         }
-        StoredFile file = Upload.store(visit);
+        StoredFile file = Upload.store(visit, "accounts");
         long task = TasksPage.run(visit, AddAccounts.of(file, Optional.empty(), true));
         return Cookie.UPLOAD.set(
                 task + "." + file.value(),

@@ -21,7 +21,7 @@ final class AppPasswordsPage {
                     Route.post("/app-passwords/add", AppPasswordsPage::add, AppPasswordsPage::show),
                     Route.post(
                             "/app-passwords/revoke",
-                            AppPasswordsPage::revoke,
+                            Confirmation.before("revoke", "revoked", AppPasswordsPage::revoke),
                             AppPasswordsPage::show));
 
     private AppPasswordsPage() {}

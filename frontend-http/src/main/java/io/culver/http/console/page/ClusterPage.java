@@ -27,7 +27,7 @@ final class ClusterPage {
      * Absent without a standby. The page is needed most while the store is away, or the node is of
      * an earlier version.
      */
-    private static Optional<SiteStatus> site(Visit visit) {
+    static Optional<SiteStatus> site(Visit visit) {
         try {
             return Optional.of(visit.run(new ShowSite())).filter(it -> it.standby().isPresent());
         } catch (MailException | StatusRuntimeException _) {
@@ -40,7 +40,7 @@ final class ClusterPage {
                 "cluster", Map.of("cluster", cluster, "site", site, "isWell", isWell(cluster)));
     }
 
-    private static boolean isWell(ClusterState cluster) {
+    static boolean isWell(ClusterState cluster) {
         return cluster.frontEnds().stream().allMatch(ClusterState.FrontEnd::responds)
                 && cluster.mailboxNodes().stream()
                         .noneMatch(it -> it.state() == ClusterState.Readiness.DOWN)

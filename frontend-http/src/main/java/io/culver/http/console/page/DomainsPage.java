@@ -6,13 +6,23 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.access.AddSupport;
+import io.culver.node.access.ListSupport;
+import io.culver.node.access.RemoveSupport;
 import io.culver.node.account.QuotaAmount;
+import io.culver.node.api.Operation;
+import io.culver.node.api.StoredFile;
 import io.culver.node.domain.AddDomain;
+import io.culver.node.domain.Brands;
 import io.culver.node.domain.ChangeDomain;
 import io.culver.node.domain.Domain;
 import io.culver.node.domain.ListDomains;
 import io.culver.node.domain.RemoveDomain;
+import io.culver.node.domain.SetBrand;
 import io.culver.node.domain.ShowDomain;
+import io.culver.node.domain.ShowDomainAudit;
+import io.culver.node.file.DeleteFile;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +35,15 @@ final class DomainsPage {
                     Route.post("/domains/add", DomainsPage::add, DomainsPage::list),
                     Route.get("/domains/show", DomainsPage::show),
                     Route.post("/domains/change", DomainsPage::change, DomainsPage::show),
-                    Route.post("/domains/remove", DomainsPage::remove, DomainsPage::show));
+                    Route.post(
+                            "/domains/remove",
+                            Confirmation.before("domain", "domain", DomainsPage::remove),
+                            DomainsPage::show),
+                    Route.get("/domains/audit", DomainsPage::audit),
+                    Route.post("/domains/brand", DomainsPage::brand, DomainsPage::show),
+                    Route.post("/domains/logo", DomainsPage::logo, DomainsPage::show),
+                    Route.post("/domains/appoint", DomainsPage::appoint, DomainsPage::show),
+                    Route.post("/domains/dismiss", DomainsPage::dismiss, DomainsPage::show));
 
     private DomainsPage() {}
 
@@ -58,23 +76,28 @@ final class DomainsPage {
     }
 
     private static Response show(Visit visit) {
-        return visit.show("domain", Map.of("shown", visit.run(new ShowDomain(domain(visit)))));
+        return visit.show(
+                "domain",
+                Map.of(
+                        "shown",
+                        visit.run(new ShowDomain(domain(visit))),
+                        "support",
+                        visit.run(new ListSupport(domain(visit))).names()));
     }
 
     private static Response change(Visit visit) {
         Form form = visit.form();
         DomainName domain = domain(visit);
-        var _ =
-                visit.run(
-                        new ChangeDomain(
-                                domain,
-                                Optional.of(form.entered("displayName").strip()),
-                                amount(form, "storage", "default"),
-                                amount(form, "messages", "default"),
-                                amount(form, "mailboxes", "default"),
-                                amount(form, "maxAccounts", "unlimited"),
-                                amount(form, "maxStorage", "unlimited")));
-        return Response.seeOther(Link.to("/domains/show", "domain", domain, "done", "saved"));
+        return saved(
+                visit,
+                new ChangeDomain(
+                        domain,
+                        Optional.of(form.entered("displayName").strip()),
+                        amount(form, "storage", "default"),
+                        amount(form, "messages", "default"),
+                        amount(form, "mailboxes", "default"),
+                        amount(form, "maxAccounts", "unlimited"),
+                        amount(form, "maxStorage", "unlimited")));
     }
 
     /** Absent if the form lacks the field, as for callers who may not change it. */
@@ -88,6 +111,63 @@ final class DomainsPage {
     private static Response remove(Visit visit) {
         var _ = visit.run(new RemoveDomain(domain(visit)));
         return visit.done("/domains", "domain-removed");
+    }
+
+    private static Response audit(Visit visit) {
+        return visit.show(
+                "audit",
+                Map.of(
+                        "domain",
+                        domain(visit),
+                        "page",
+                        visit.run(
+                                new ShowDomainAudit(
+                                        domain(visit),
+                                        visit.form().text("after"),
+                                        Optional.of(Listing.SIZE)))));
+    }
+
+    private static Response brand(Visit visit) {
+        Form form = visit.form();
+        return saved(
+                visit,
+                new SetBrand(
+                        domain(visit),
+                        Optional.of(form.entered("brand").strip()),
+                        Optional.of(form.entered("colour").strip()),
+                        Optional.empty(),
+                        form.has("noLogo")));
+    }
+
+    private static Response logo(Visit visit) {
+        DomainName domain = domain(visit);
+        StoredFile file = Upload.storeSmall(visit, "logo", Brands.LOGO_OCTETS);
+        try {
+            return saved(
+                    visit,
+                    new SetBrand(
+                            domain, Optional.empty(), Optional.empty(), Optional.of(file), false));
+        } finally {
+            var _ = visit.run(new DeleteFile(file.value()));
+        }
+    }
+
+    private static Response appoint(Visit visit) {
+        return saved(
+                visit,
+                new AddSupport(domain(visit), visit.form().requiredTyped("user", LoginName::new)));
+    }
+
+    private static Response dismiss(Visit visit) {
+        return saved(
+                visit,
+                new RemoveSupport(domain(visit), visit.form().required("removed", String.class)));
+    }
+
+    private static Response saved(Visit visit, Operation<?, ?> change) {
+        var _ = visit.run(change);
+        return Response.seeOther(
+                Link.to("/domains/show", "domain", domain(visit), "done", "saved"));
     }
 
     private static DomainName domain(Visit visit) {

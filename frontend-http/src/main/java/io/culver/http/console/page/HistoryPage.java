@@ -4,23 +4,16 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Response;
 import io.culver.model.LoginName;
-import io.culver.node.access.ShowAccessTrail;
-import io.culver.node.past.GiveConsent;
 import io.culver.node.past.HistoryChange;
 import io.culver.node.past.ShowConsent;
 import io.culver.node.past.ShowHistory;
-import io.culver.node.past.WithdrawConsent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** All changes of an account in words, and the user's consent for support. */
+/** All changes of an account in words. */
 final class HistoryPage {
-    static final List<Route> ROUTES =
-            List.of(
-                    Route.get("/history", HistoryPage::show),
-                    Route.post("/history/allow", HistoryPage::allow, HistoryPage::show),
-                    Route.post("/history/withdraw", HistoryPage::withdraw, HistoryPage::show));
+    static final List<Route> ROUTES = List.of(Route.get("/timeline/changes", HistoryPage::show));
 
     private HistoryPage() {}
 
@@ -29,13 +22,10 @@ final class HistoryPage {
                 "history",
                 Map.of(
                         "changes",
-                        changes(visit, visit.form().optional("after", String.class), Listing.SIZE),
-                        "access",
-                        visit.may(ShowAccessTrail.class)
-                                ? visit.run(new ShowAccessTrail(visit.account())).changes()
-                                : List.of(),
-                        "consent",
-                        visit.run(new ShowConsent(visit.account()))));
+                        changes(
+                                visit,
+                                visit.form().optional("after", String.class),
+                                Listing.SIZE)));
     }
 
     /** The latest first. */
@@ -67,15 +57,5 @@ final class HistoryPage {
     /** Whether results have senders and subjects for this caller. */
     static boolean showsSubjects(Visit visit) {
         return visit.isOwn() || visit.run(new ShowConsent(visit.account())).until().isPresent();
-    }
-
-    private static Response allow(Visit visit) {
-        var _ = visit.run(new GiveConsent(visit.account()));
-        return visit.done("/history", "saved");
-    }
-
-    private static Response withdraw(Visit visit) {
-        var _ = visit.run(new WithdrawConsent(visit.account()));
-        return visit.done("/history", "saved");
     }
 }

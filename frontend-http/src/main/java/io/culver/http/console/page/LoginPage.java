@@ -1,6 +1,7 @@
 package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Cookie;
+import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Link;
 import io.culver.http.console.frame.Route;
@@ -11,8 +12,11 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.node.access.LogIn;
 import io.culver.node.access.LogOut;
+import io.culver.node.api.Operation;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
+import io.culver.node.domain.Brands;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,6 +31,7 @@ public final class LoginPage {
     static final List<Route> ROUTES =
             List.of(
                     Route.get("/", LoginPage::home),
+                    Route.get("/login/logo", LoginPage::logo).open(),
                     Route.get("/login", LoginPage::show).open(),
                     Route.post("/login", LoginPage::logIn, LoginPage::show).open(),
                     Route.post("/login/token", LoginPage::logInByToken, LoginPage::show).open(),
@@ -43,10 +48,7 @@ public final class LoginPage {
         boolean hasEnded =
                 Cookie.LOGIN.in(request).isPresent()
                         || request.header("sec-fetch-site").equals(Optional.of("same-origin"));
-        String wanted = request.path();
-        for (String field : request.query().keySet()) {
-            wanted = Link.to(wanted, field, visit.form().entered(field));
-        }
+        String wanted = Link.withQueryOf(request, request.path());
         return Response.seeOther(
                 Link.to(
                         "/login",
@@ -57,11 +59,23 @@ public final class LoginPage {
     }
 
     private static Response home(Visit visit) {
-        return Response.seeOther(visit.has(Right.LOOKUP) ? "/people" : "/missing");
+        return Response.seeOther(
+                visit.has(Right.ACCOUNTS)
+                        ? "/attention"
+                        : visit.has(Right.LOOKUP) ? "/people" : "/timeline");
     }
 
-    private static Response show(Visit visit) {
+    static Response show(Visit visit) {
         return visit.show("login", Map.of());
+    }
+
+    private static Response logo(Visit visit) {
+        Brands.Logo logo =
+                visit.look(true)
+                        .logo()
+                        .orElseThrow(() -> Failure.of(404, "error.no-page").refusal());
+        return Response.of(200, logo.type(), Base64.getDecoder().decode(logo.base64()))
+                .with("Cache-Control", "private, max-age=86400");
     }
 
     private static Response logIn(Visit visit) {
@@ -80,10 +94,13 @@ public final class LoginPage {
     }
 
     private static Response begin(Visit visit, LogIn login) {
+        return begin(visit, login, Response.seeOther(next(visit.form().text("next"))));
+    }
+
+    static Response begin(Visit visit, Operation<?, LogIn.LoggedIn> login, Response then) {
         String token = TextForms.format(visit.runWithoutToken(login).token());
         endLogin(visit);
-        return Cookie.LOGIN.set(
-                token, visit.request(), Response.seeOther(next(visit.form().text("next"))));
+        return Cookie.LOGIN.set(token, visit.request(), then);
     }
 
     static String next(Optional<String> wanted) {

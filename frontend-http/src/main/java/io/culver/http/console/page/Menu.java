@@ -2,20 +2,21 @@ package io.culver.http.console.page;
 
 import io.culver.http.console.frame.Visit;
 import io.culver.node.access.ListAdministrators;
+import io.culver.node.account.RenameAccount;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Operation;
 import io.culver.node.cluster.ShowCluster;
 import io.culver.node.domain.ListDomains;
+import io.culver.node.domain.ShowDomainAudit;
+import io.culver.node.event.ListReceivers;
+import io.culver.node.group.ListGroups;
 import io.culver.node.listing.FindAccounts;
 import io.culver.node.listing.ListAccounts;
 import io.culver.node.login.ListAppPasswords;
 import io.culver.node.login.ListLogins;
 import io.culver.node.login.ShowSecondFactor;
 import io.culver.node.mailbox.ListShares;
-import io.culver.node.past.ComparePast;
-import io.culver.node.past.ListMissing;
-import io.culver.node.past.ShowHistory;
-import io.culver.node.past.ShowStory;
+import io.culver.node.past.ShowTimeline;
 import io.culver.node.sieve.ListRules;
 import io.culver.node.sieve.ShowAbsence;
 import io.culver.node.task.ListTasks;
@@ -32,21 +33,22 @@ public final class Menu {
     private static final List<Item> ACCOUNT =
             List.of(
                     new Item("account", ShowAccount.class),
-                    new Item("missing", ListMissing.class),
-                    new Item("past", ComparePast.class),
-                    new Item("story", ShowStory.class),
-                    new Item("history", ShowHistory.class),
-                    new Item("devices", ListLogins.class),
+                    new Item("timeline", ShowTimeline.class),
+                    new Item("safety", ListLogins.class),
                     new Item("app-passwords", ListAppPasswords.class),
                     new Item("security", ShowSecondFactor.class),
                     new Item("absence", ShowAbsence.class),
                     new Item("filters", ListRules.class),
-                    new Item("sharing", ListShares.class));
+                    new Item("sharing", ListShares.class),
+                    new Item("manage", RenameAccount.class));
     private static final List<Item> ADMINISTRATION =
             List.of(
+                    new Item("attention", ShowDomainAudit.class),
                     new Item("people", FindAccounts.class),
                     new Item("accounts", ListAccounts.class),
                     new Item("domains", ListDomains.class),
+                    new Item("groups", ListGroups.class),
+                    new Item("receivers", ListReceivers.class),
                     new Item("tasks", ListTasks.class),
                     new Item("cluster", ShowCluster.class),
                     new Item("administrators", ListAdministrators.class));

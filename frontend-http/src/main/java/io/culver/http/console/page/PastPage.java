@@ -25,11 +25,11 @@ final class PastPage {
 
     static final List<Route> ROUTES =
             List.of(
-                    Route.get("/past", PastPage::show)
+                    Route.get("/timeline/past", PastPage::show)
                             .orElse(visit -> visit.show("past", Map.of("at", visit.words().now()))),
-                    Route.get("/past/messages", PastPage::lookInside),
-                    Route.get("/past/restore", PastPage::preview),
-                    Route.post("/past/restore", PastPage::restore, PastPage::preview));
+                    Route.get("/timeline/past/messages", PastPage::lookInside),
+                    Route.get("/timeline/past/restore", PastPage::preview),
+                    Route.post("/timeline/past/restore", PastPage::restore, PastPage::preview));
 
     private PastPage() {}
 
@@ -53,7 +53,7 @@ final class PastPage {
         return messages(
                 visit,
                 visit.words().say("messages.of-folder", mailbox, at),
-                visit.link("/past/messages", "mailbox", mailbox, "at", at),
+                visit.link("/timeline/past/messages", "mailbox", mailbox, "at", at),
                 (after, limit) -> {
                     var page =
                             visit.run(
@@ -69,7 +69,7 @@ final class PastPage {
     }
 
     /** A page of messages, whose further pages are at {@code link}. */
-    static Response messages(
+    private static Response messages(
             Visit visit, Content lead, String link, Listing.Source<ListedMessage> source) {
         return visit.show(
                 "messages",

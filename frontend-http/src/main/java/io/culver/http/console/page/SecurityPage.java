@@ -30,7 +30,10 @@ final class SecurityPage {
                             "/security/confirm",
                             SecurityPage::confirm,
                             SecurityPage::showSeedAgain),
-                    Route.post("/security/remove", SecurityPage::remove, SecurityPage::show));
+                    Route.post(
+                            "/security/remove",
+                            Confirmation.before("factor", "account", SecurityPage::remove),
+                            SecurityPage::show));
 
     private SecurityPage() {}
 

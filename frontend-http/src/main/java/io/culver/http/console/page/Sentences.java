@@ -4,10 +4,12 @@ import gg.jte.Content;
 import io.culver.http.console.text.Words;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.node.access.Access;
 import io.culver.node.access.AccessTrail;
 import io.culver.node.api.PrivateText;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
+import io.culver.node.past.TimelineRow;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,7 +17,17 @@ import java.util.Optional;
 /** What several pages say about mail and who has changed it. */
 public record Sentences(Words words) {
     public Content author(ChangeAuthor by) {
-        Object name = by.name().<Object>map(it -> it).orElse(words.say("by.somebody"));
+        Object name =
+                by.name()
+                        .filter(it -> !it.equals(Access.HIDDEN))
+                        .<Object>map(it -> it)
+                        .orElse(words.say("by.somebody"));
+        if (by.kind() == ChangeAuthor.Kind.ADMINISTRATOR) {
+            return administrator(by.name());
+        }
+        if (by.guest() && by.program().isEmpty()) {
+            return words.say("by.login", name);
+        }
         if (by.kind() != ChangeAuthor.Kind.LOGIN) {
             return words.say(Words.key("by", by.kind()), name);
         }
@@ -26,12 +38,54 @@ public record Sentences(Words words) {
     }
 
     public Content author(AccessTrail.Step step) {
-        ChangeAuthor.Kind kind =
-                step.by().isEmpty()
-                        ? ChangeAuthor.Kind.OPERATOR
-                        : step.byUser() ? ChangeAuthor.Kind.USER : ChangeAuthor.Kind.ADMINISTRATOR;
-        Content by = words.say(Words.key("by", kind), step.by().<Object>map(it -> it).orElse(""));
+        Content by =
+                step.byUser()
+                        ? words.say("by.user", step.by().orElseThrow())
+                        : administrator(step.by());
         return step.address().map(it -> words.say("by.address", by, it)).orElse(by);
+    }
+
+    /**
+     * @param name absent for the operator
+     */
+    public Content administrator(Optional<LoginName> name) {
+        return name.map(it ->
+                        it.equals(Access.HIDDEN)
+                                ? words.say("by.provider")
+                                : words.say("by.administrator", it))
+                .orElse(words.say("by.operator"));
+    }
+
+    /** An author for a list to choose from. */
+    public String device(ChangeAuthor by) {
+        return by.program()
+                .map(it ->
+                        programName(it)
+                                + by.address().map(address -> " (" + address + ")").orElse(""))
+                .or(() -> by.name().map(LoginName::value))
+                .orElse(words.text(by.guest() ? "by.somebody" : "timeline.server"));
+    }
+
+    public Content row(TimelineRow row) {
+        Content mailbox =
+                row.owner()
+                        .map(it -> words.say("sharing.of", row.mailbox(), it))
+                        .orElse(words.name(row.mailbox()));
+        return row.flags()
+                .map(it ->
+                        words.say(
+                                Words.key("history.flags", it.mode()),
+                                row.messages(),
+                                mailbox,
+                                flags(it.names())))
+                .orElseGet(() ->
+                        words.say(
+                                Words.key("timeline.row", row.kind()),
+                                row.messages(),
+                                mailbox,
+                                row.target()
+                                        .map(words::name)
+                                        .orElse(words.say("timeline.elsewhere"))));
     }
 
     public Content change(AccessTrail.Step step) {

@@ -20,6 +20,8 @@ import io.culver.node.task.ListTasks;
 import io.culver.node.task.ShowTask;
 import io.culver.node.task.Task;
 import io.culver.node.task.TaskState;
+import io.culver.node.transfer.ExportMail;
+import io.culver.node.transfer.Imported;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +37,12 @@ public final class TasksPage {
     private static final int QUICK_SECONDS = 1;
 
     private static final Set<String> RECOVERIES =
-            Set.of("account bring-back", "account restore", "account undo", "message undelete");
+            Set.of(
+                    "account bring-back",
+                    "account restore",
+                    "account undo",
+                    "message undelete",
+                    "timeline undo");
     private static final String ADD_ACCOUNTS = "account add";
 
     static final List<Route> ROUTES =
@@ -43,6 +50,7 @@ public final class TasksPage {
                     Route.get("/tasks", TasksPage::list),
                     Route.get("/tasks/show", TasksPage::show),
                     Route.get("/tasks/report", TasksPage::report),
+                    Route.get("/tasks/download", TasksPage::download),
                     Route.post("/tasks/cancel", TasksPage::cancel, TasksPage::show));
 
     private TasksPage() {}
@@ -91,6 +99,14 @@ public final class TasksPage {
         if (RECOVERIES.contains(task.operation())) {
             task.resultAs(Recovery.class).ifPresent(it -> values.put("recovery", it));
         }
+        switch (task.operation()) {
+            case "import" ->
+                    task.resultAs(Imported.class).ifPresent(it -> values.put("imported", it));
+            case "export" ->
+                    task.resultAs(ExportMail.Exported.class)
+                            .ifPresent(it -> values.put("exported", it));
+            default -> {}
+        }
         added(task).ifPresent(it -> values.put("added", it));
         if (task.state() == TaskState.FAILED) {
             values.put("failure", failure(visit, task));
@@ -104,7 +120,13 @@ public final class TasksPage {
         return task.done() > 0
                 ? Failure.of(500, "task.stopped").withDetail(reason)
                 : task.error()
-                        .map(it -> visit.explain(it, reason))
+                        .map(it ->
+                                visit.explain(
+                                        it,
+                                        reason,
+                                        task.operation().equals("timeline undo")
+                                                ? "/timeline/row"
+                                                : "/tasks/show"))
                         .orElse(Failure.of(500, "error.fault"));
     }
 
@@ -124,6 +146,17 @@ public final class TasksPage {
         OperationsClient.Download download = visit.client().download(file.value());
         return Response.streamed(
                 "text/plain; charset=utf-8", download::writeTo, download.pieces()::close);
+    }
+
+    private static Response download(Visit visit) {
+        StoredFile file =
+                visit.run(new ShowTask(number(visit)))
+                        .file()
+                        .orElseThrow(() -> Failure.of(404, "error.no-page").refusal());
+        OperationsClient.Download download = visit.client().download(file.value());
+        return Response.streamed(
+                        "application/octet-stream", download::writeTo, download.pieces()::close)
+                .asFile(download.entry().name());
     }
 
     private static Response cancel(Visit visit) {

@@ -6,9 +6,11 @@ import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Request;
 import io.culver.node.api.StoredFile;
 import java.io.BufferedInputStream;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -25,9 +27,28 @@ final class Upload {
 
     private Upload() {}
 
-    static StoredFile store(Visit visit) {
+    static StoredFile store(Visit visit, String name) {
         try {
-            return visit.client().upload("accounts", content(visit.request()));
+            return visit.client().upload(name, content(visit.request()));
+        } catch (IOException _) {
+            throw Failure.in("file", "import.empty").refusal();
+        }
+    }
+
+    /** Stores at most one octet more than this, so that the operation refuses a larger file. */
+    static StoredFile storeSmall(Visit visit, String name, int most) {
+        try {
+            InputStream file = content(visit.request());
+            StoredFile stored =
+                    visit.client()
+                            .upload(name, new ByteArrayInputStream(file.readNBytes(most + 1)));
+            var _ =
+                    visit.request()
+                            .body()
+                            .transferTo(
+                                    OutputStream.nullOutputStream()); // browsers read no response
+            // before they have sent all
+            return stored;
         } catch (IOException _) {
             throw Failure.in("file", "import.empty").refusal();
         }

@@ -65,8 +65,8 @@ public record Words(Language language, ZoneId zone, Instant now) {
 
     /** The same for places that cannot have markup, such as the options of a list. */
     public String plain(Object value) {
-        return value instanceof MailboxName mailbox && mailbox.isInbox()
-                ? text("inbox")
+        return value instanceof MailboxName mailbox && language.has("folder." + mailbox)
+                ? text("folder." + mailbox)
                 : Visible.of(value.toString());
     }
 
@@ -120,6 +120,11 @@ public record Words(Language language, ZoneId zone, Instant now) {
                                 ? "time.yesterday"
                                 : "time.other";
         return DateTimeFormatter.ofPattern(text(pattern), locale()).format(local);
+    }
+
+    /** For times that may be an hour too early, such as the last login. */
+    public String day(Instant at) {
+        return DateTimeFormatter.ofPattern(text("time.day"), locale()).format(at.atZone(zone));
     }
 
     /** For an input {@code datetime-local}. */

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.cluster.ClusterState.Readiness;
 import io.culver.node.grpc.OperationsClient;
@@ -54,7 +56,8 @@ class ClusterPageTest {
                         (_, token) ->
                                 OperationsClient.of(
                                         _ -> {
-                                            throw new AssertionError("no call is needed");
+                                            throw new MailException(
+                                                    MailError.UNAVAILABLE, "no mailbox node");
                                         },
                                         token,
                                         client),
@@ -94,6 +97,7 @@ class ClusterPageTest {
                                 Optional.of(
                                         new ClusterState.BucketState(
                                                 List.of("old-mail"), Optional.empty())),
+                                Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty(),
                                 Optional.empty()));

@@ -136,4 +136,11 @@ class PagePartsTest {
             assertEquals("/", LoginPage.next(Optional.of(other)));
         }
     }
+
+    @Test
+    void aCellIsNoFormula() {
+        assertEquals(
+                List.of("\"'=1+1\"", "\"' @x\"", "\"a;'=\"\"b\"", "\"a-b\""),
+                Stream.of("=1+1", " @x", "a;=\"b", "a-b").map(AccountTable::cell).toList());
+    }
 }

@@ -3,17 +3,21 @@ package io.culver.http.console.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.culver.http.console.page.AccountsPage;
+import io.culver.http.console.page.AccountTable;
+import io.culver.http.console.page.SeveralAccounts;
 import io.culver.http.console.page.SharingPage;
 import io.culver.model.MailError;
 import io.culver.model.QuotaResource;
+import io.culver.model.Undelivered;
 import io.culver.model.login.AppPassword;
 import io.culver.model.login.LoginAlarm;
+import io.culver.node.access.AccessTrail;
 import io.culver.node.account.ShowAccount;
+import io.culver.node.api.Right;
 import io.culver.node.cluster.ClusterState;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
-import io.culver.node.past.history.Loss;
+import io.culver.node.past.TimelineRow;
 import io.culver.node.past.history.MessageStory;
 import io.culver.node.sieve.Rule;
 import io.culver.node.task.TaskState;
@@ -41,7 +45,11 @@ class LanguageTest {
     private static final Map<String, Class<? extends Enum<?>>> ENUMS =
             Map.ofEntries(
                     Map.entry("account.mail", ShowAccount.MailState.class),
-                    Map.entry("accounts.filter", AccountsPage.Filter.class),
+                    Map.entry("accounts.filter", AccountTable.Filter.class),
+                    Map.entry("accounts.action", SeveralAccounts.Action.class),
+                    Map.entry("access", AccessTrail.Kind.class),
+                    Map.entry("undelivered", Undelivered.Reason.class),
+                    Map.entry("right", Right.class),
                     Map.entry("alarms", LoginAlarm.Kind.class),
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
@@ -53,7 +61,7 @@ class LanguageTest {
                     Map.entry("filters.match", Rule.Match.class),
                     Map.entry("history", HistoryChange.Kind.class),
                     Map.entry("history.flags", HistoryChange.FlagEdit.Mode.class),
-                    Map.entry("missing", Loss.Kind.class),
+                    Map.entry("timeline.row", TimelineRow.Kind.class),
                     Map.entry("recovery.shortage", QuotaResource.class),
                     Map.entry("sharing.level", SharingPage.Level.class),
                     Map.entry("story", MessageStory.Kind.class),
@@ -97,7 +105,14 @@ class LanguageTest {
                         .map(it -> Words.key(prefix, it))
                         .filter(it -> !ENGLISH.has(it))
                         .forEach(without::add));
-        assertEquals(Set.of("account.mail.open", "error.mail.open", "history.reserve"), without);
+        assertEquals(
+                Set.of(
+                        "account.mail.open",
+                        "error.mail.open",
+                        "history.reserve",
+                        "right.login",
+                        "right.token"),
+                without);
     }
 
     @Test

@@ -31,6 +31,12 @@ public final class ReceiverCodec {
                         .setKey(ByteString.copyFrom(receiver.key().reveal()))
                         .setAdded(receiver.added().toEpochMilli())
                         .setSharesPositions(receiver.sharesPositions())
+                        .setFormerKey(
+                                receiver.formerKey()
+                                        .map(it -> ByteString.copyFrom(it.key().reveal()))
+                                        .orElse(ByteString.EMPTY))
+                        .setFormerKeyEnds(
+                                receiver.formerKey().map(it -> it.end().toEpochMilli()).orElse(0L))
                         .setIsRemoved(receiver.isRemoved())
                         .setOwner(receiver.owner().map(EventReceiver.Owner::key).orElse(""))
                         .setOwnerName(receiver.owner().map(it -> it.name().value()).orElse(""))
@@ -58,7 +64,14 @@ public final class ReceiverCodec {
                                         .map(key ->
                                                 new EventReceiver.Owner(
                                                         key, new LoginName(it.getOwnerName()))),
-                                it.getSharesPositions()));
+                                it.getSharesPositions(),
+                                Optional.of(it.getFormerKey())
+                                        .filter(key -> !key.isEmpty())
+                                        .map(key ->
+                                                new EventReceiver.FormerKey(
+                                                        Secret.of(key.toByteArray()),
+                                                        Instant.ofEpochMilli(
+                                                                it.getFormerKeyEnds())))));
     }
 
     private static Optional<String> present(String text) {

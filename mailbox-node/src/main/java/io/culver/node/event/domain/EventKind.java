@@ -1,5 +1,7 @@
 package io.culver.node.event.domain;
 
+import java.util.Collection;
+
 /** What an event reports. The names are stored. */
 public enum EventKind {
     /** A message is new in the account: delivered, appended, imported or restored. */
@@ -14,5 +16,17 @@ public enum EventKind {
     /** A login looks like misuse. */
     ALARM,
     /** Events were not received within the retention. Every receiver gets this kind. */
-    LOST
+    LOST,
+    /**
+     * An account was added, renamed, disabled or deleted. Only receivers that name this kind get
+     * it.
+     */
+    ACCOUNT,
+    /** A task has ended. Likewise. */
+    TASK;
+
+    /** Whether some of these kinds are in no account's log or login history. */
+    public static boolean needJournal(Collection<EventKind> kinds) {
+        return kinds.contains(ACCOUNT) || kinds.contains(TASK);
+    }
 }

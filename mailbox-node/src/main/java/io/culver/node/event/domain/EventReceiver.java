@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A program that gets events.
@@ -28,7 +29,11 @@ public record EventReceiver(
         Instant added,
         boolean isRemoved,
         Optional<Owner> owner,
-        boolean sharesPositions) {
+        boolean sharesPositions,
+        Optional<FormerKey> formerKey) {
+    /** A key that was replaced, and until when it signs calls, too. */
+    public record FormerKey(Secret key, Instant end) {}
+
     /**
      * Identifies a receiver. Each domain has names of its own.
      *
@@ -64,9 +69,54 @@ public record EventReceiver(
         kinds = Set.copyOf(kinds);
     }
 
+    /** With its first key. */
+    public EventReceiver(
+            Name name,
+            int number,
+            Set<EventKind> kinds,
+            Optional<URI> address,
+            Secret key,
+            Instant added,
+            boolean isRemoved,
+            Optional<Owner> owner,
+            boolean sharesPositions) {
+        this(
+                name,
+                number,
+                kinds,
+                address,
+                key,
+                added,
+                isRemoved,
+                owner,
+                sharesPositions,
+                Optional.empty());
+    }
+
     public EventReceiver removed() {
         return new EventReceiver(
-                name, number, kinds, address, key, added, true, owner, sharesPositions);
+                name, number, kinds, address, key, added, true, owner, sharesPositions, formerKey);
+    }
+
+    public EventReceiver withKey(Secret next, Instant endOfFormer) {
+        return new EventReceiver(
+                name,
+                number,
+                kinds,
+                address,
+                next,
+                added,
+                isRemoved,
+                owner,
+                sharesPositions,
+                Optional.of(new FormerKey(key, endOfFormer)));
+    }
+
+    /** The keys that sign a call. */
+    public Stream<Secret> keysAt(Instant now) {
+        return Stream.concat(
+                Stream.of(key),
+                formerKey.filter(it -> now.isBefore(it.end)).map(FormerKey::key).stream());
     }
 
     /** Of its shared positions. */

@@ -37,9 +37,15 @@ public record AccountEvent(EventKind kind, long number, long index, Instant time
      *
      * @param isDelivered whether an MTA brought it
      * @param sender the first address of its From field
+     * @param recipient the address for which the MTA delivered it
      */
     public record Arrived(
-            Message message, boolean isDelivered, Optional<String> sender, Optional<String> subject)
+            Message message,
+            boolean isDelivered,
+            Optional<String> sender,
+            Optional<String> subject,
+            Optional<String> messageId,
+            Optional<String> recipient)
             implements Detail {}
 
     public record Flagged(Message message, Flags before) implements Detail {}

@@ -31,6 +31,9 @@ public final class EventLimits {
     /** Slices of the positions in alarms, which are rare. It is stored. */
     public static final int ALARM_SLICES = 8;
 
+    /** How long a replaced secret still signs calls. */
+    public static final Duration FORMER_KEY_TIME = Duration.ofDays(1);
+
     /** How long a call may take, from its connection to the status. */
     public static final Duration CALL_TIME = Duration.ofSeconds(20);
 

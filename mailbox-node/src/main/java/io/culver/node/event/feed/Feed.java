@@ -59,7 +59,7 @@ final class Feed {
         void committed(AccountId account, Optional<Bookmark> base);
     }
 
-    private final EventReceiver receiver;
+    private volatile EventReceiver receiver;
     private final boolean isOfAlarms;
     private final EventEnvironment node;
     private final Commons commons;
@@ -102,6 +102,11 @@ final class Feed {
 
     EventReceiver receiver() {
         return receiver;
+    }
+
+    /** Takes the receiver as it was read last, with its present keys. */
+    void update(EventReceiver same) {
+        receiver = same;
     }
 
     AccountPositions.FeedKey key() {

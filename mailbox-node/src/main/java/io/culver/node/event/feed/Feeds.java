@@ -140,6 +140,17 @@ public final class Feeds implements LogReceiver, AutoCloseable {
                                 : Stream.empty());
     }
 
+    /** The receivers that want this kind of these domains. Usually reads nothing. */
+    public List<EventReceiver> receivers(EventKind kind, Set<DomainName> domains) {
+        return Stream.concat(
+                        known.common().stream(),
+                        domains.stream().flatMap(it -> known.ofDomain(it).stream()))
+                .filter(it -> !it.isOfAlarms())
+                .map(Feed::receiver)
+                .filter(it -> it.kinds().contains(kind))
+                .toList();
+    }
+
     /** The feeds of a receiver, as far as this node knows it. */
     List<Feed> of(EventReceiver receiver) {
         return known.of(receiver);

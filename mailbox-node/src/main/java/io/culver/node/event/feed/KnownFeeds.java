@@ -45,6 +45,7 @@ final class KnownFeeds {
             for (EventReceiver receiver : receivers) {
                 if (!receiver.isRemoved()) {
                     List<Feed> present = of(receiver, known.feeds);
+                    present.forEach(it -> it.update(receiver));
                     next.addAll(present.isEmpty() ? factory.apply(receiver) : present);
                 }
             }

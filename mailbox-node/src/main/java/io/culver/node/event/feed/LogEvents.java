@@ -14,6 +14,8 @@ import io.culver.model.EmailId;
 import io.culver.model.Envelope;
 import io.culver.model.MetaPart;
 import io.culver.model.ModSeq;
+import io.culver.model.Octets;
+import io.culver.model.PartialMeta;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.feed.AccountEvent.Arrived;
 import java.nio.charset.StandardCharsets;
@@ -24,11 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The events in the logs of accounts. */
 record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) implements EventSource {
+    private static final Pattern DELIVERED_TO = Pattern.compile("(?m)^Delivered-To: (.+)");
+
     /** The kinds of events that a commit may have. Returns at once. */
     Set<EventKind> kindsOf(AccountId account, List<Decided> entries) {
         var levels = new QuotaLevels(owners.standardQuota(account));
@@ -89,12 +94,12 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
 
     /** With senders and subjects. */
     EventPage described(AccountId account, EventPage page) {
-        Map<EmailId, Envelope> envelopes = envelopes(account, page.events());
-        return page.with(page.events().stream().map(it -> described(it, envelopes)).toList());
+        Map<EmailId, PartialMeta> metas = metas(account, page.events());
+        return page.with(page.events().stream().map(it -> described(it, metas)).toList());
     }
 
     /** Of the messages that arrived. One that is damaged or swept has none. */
-    private Map<EmailId, Envelope> envelopes(AccountId account, List<AccountEvent> events) {
+    private Map<EmailId, PartialMeta> metas(AccountId account, List<AccountEvent> events) {
         List<EmailId> left =
                 events.stream()
                         .flatMap(it ->
@@ -103,23 +108,22 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
                                         : Stream.empty())
                         .distinct()
                         .toList();
-        Set<MetaPart> parts = Set.of(MetaPart.ENVELOPE);
-        Map<EmailId, Envelope> found = new HashMap<>();
+        Set<MetaPart> parts = Set.of(MetaPart.ENVELOPE, MetaPart.HEADER);
+        Map<EmailId, PartialMeta> found = new HashMap<>();
         while (!left.isEmpty()) {
             MetaPage page = messages.get(account, left, parts);
-            page.found()
-                    .forEach((email, meta) ->
-                            meta.parts(parts).envelope().ifPresent(it -> found.put(email, it)));
+            page.found().forEach((email, meta) -> found.put(email, meta.parts(parts)));
             left = left.subList(page.covered(), left.size());
         }
         return found;
     }
 
-    private static AccountEvent described(AccountEvent event, Map<EmailId, Envelope> envelopes) {
+    private static AccountEvent described(AccountEvent event, Map<EmailId, PartialMeta> metas) {
         if (!(event.detail() instanceof Arrived it)) {
             return event;
         }
-        Optional<Envelope> envelope = Optional.ofNullable(envelopes.get(it.message().email()));
+        Optional<PartialMeta> meta = Optional.ofNullable(metas.get(it.message().email()));
+        Optional<Envelope> envelope = meta.flatMap(PartialMeta::envelope);
         return event.with(
                 new Arrived(
                         it.message(),
@@ -127,7 +131,12 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
                         envelope.flatMap(LogEvents::sender).map(LogEvents::shortened),
                         envelope.flatMap(Envelope::subject)
                                 .map(EncodedWords::decode)
-                                .map(LogEvents::shortened)));
+                                .map(LogEvents::shortened),
+                        envelope.flatMap(Envelope::messageId)
+                                .map(id -> shortened(id.toString().strip())),
+                        meta.filter(_ -> it.isDelivered())
+                                .flatMap(PartialMeta::header)
+                                .flatMap(LogEvents::recipient)));
     }
 
     /** Encoded words are not decoded in addresses. RFC 2047 §5, RFC 6532 §3.2 */
@@ -144,6 +153,15 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
                                 .map(part -> new String(part.toBytes(), StandardCharsets.UTF_8))
                                 .collect(Collectors.joining("@")))
                 .filter(it -> !it.isEmpty());
+    }
+
+    /** The first such field is the one that LMTP has added. RFC 9228 §4 */
+    private static Optional<String> recipient(Octets header) {
+        return DELIVERED_TO
+                .matcher(new String(header.toArray(), StandardCharsets.UTF_8))
+                .results()
+                .findFirst()
+                .map(it -> shortened(it.group(1)));
     }
 
     private static String shortened(String text) {

@@ -99,6 +99,8 @@ record MessageEvents(EventKind kind, long count, Part part) {
                                                 message,
                                                 isDelivered,
                                                 Optional.empty(),
+                                                Optional.empty(),
+                                                Optional.empty(),
                                                 Optional.empty())));
                     }
                     return made;

@@ -20,6 +20,7 @@ import io.culver.node.event.domain.AccountPositions;
 import io.culver.node.event.domain.AccountShare;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.proto.log.LogText;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,6 +49,7 @@ public final class Receivers {
     private final EventEnvironment node;
     private final Feeds feeds;
     private final StoredReceivers stored;
+    private volatile Consumer<EventReceiver> remover = _ -> {};
 
     /** Where the last pages of {@link #read} have ended. */
     private final Cache<AccountId, Bookmark> bookmarks =
@@ -78,8 +80,7 @@ public final class Receivers {
         preparing.run();
         List<EventReceiver> others = beside(name);
         requireRoom(name, others);
-        var key = new byte[KEY_OCTETS];
-        node.random().nextBytes(key);
+
         Instant now = node.clock().instant().truncatedTo(ChronoUnit.MILLIS);
         var receiver =
                 new EventReceiver(
@@ -87,7 +88,7 @@ public final class Receivers {
                         newNumber(others),
                         kinds,
                         address,
-                        Secret.of(key),
+                        newKey(),
                         now,
                         false,
                         owner,
@@ -97,6 +98,12 @@ public final class Receivers {
         }
         awaitNotice(receiver);
         return receiver;
+    }
+
+    private Secret newKey() {
+        var key = new byte[KEY_OCTETS];
+        node.random().nextBytes(key);
+        return Secret.of(key);
     }
 
     private boolean mayShare() {
@@ -181,6 +188,42 @@ public final class Receivers {
                 .orElseThrow(() -> new MailException(MailError.NO_SUCH_TARGET, "No such receiver"));
     }
 
+    /** As {@link #require}; fails with {@code CANNOT} if it has no address. */
+    public EventReceiver requireCalled(EventReceiver.Name name) {
+        return Optional.of(require(name))
+                .filter(it -> it.address().isPresent())
+                .orElseThrow(() ->
+                        new MailException(
+                                MailError.CANNOT,
+                                "This receiver has no address: it fetches its events"));
+    }
+
+    /** Returns the new key once all nodes sign with it. */
+    public Secret renewKey(EventReceiver.Name name) {
+        EventReceiver before = requireCalled(name);
+        EventReceiver next =
+                before.withKey(newKey(), node.clock().instant().plus(EventLimits.FORMER_KEY_TIME));
+        if (!stored.replace(before, next)) {
+            throw new MailException(
+                    MailError.UNAVAILABLE, "The receiver is being changed by others; try again");
+        }
+        awaitNotice(next);
+        return next.key();
+    }
+
+    /** Stores why a call has failed. */
+    public void note(EventReceiver receiver, String reason) {
+        stored.note(
+                receiver,
+                new EventReceiver.Failure(
+                        node.clock().instant(), LogText.of(reason, EventLimits.ERROR_LENGTH)));
+    }
+
+    /** Sets what deletes further data of a receiver. */
+    public void onRemoval(Consumer<EventReceiver> other) {
+        remover = other;
+    }
+
     /** Deletes a receiver with its positions, or completes that. Returns false if there is none. */
     public boolean remove(EventReceiver.Name name) {
         Optional<EventReceiver> found = stored.find(name);
@@ -191,6 +234,7 @@ public final class Receivers {
         awaitNotice(found.get());
         forgetPositions(found.get(), false);
         forgetPositions(found.get(), true);
+        remover.accept(found.get());
         stored.delete(found.get());
         return true;
     }

@@ -185,6 +185,14 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
         var _ = row(receiver).map(it -> registry.replace(it, sealed(receiver.removed())));
     }
 
+    /** Returns false if the receiver has changed meanwhile. */
+    boolean replace(EventReceiver expected, EventReceiver next) {
+        return row(expected)
+                .filter(it -> read(it).equals(Optional.of(expected)))
+                .map(it -> registry.replace(it, sealed(next)))
+                .orElse(false);
+    }
+
     void delete(EventReceiver receiver) {
         var _ = errorRow(receiver).map(registry::delete);
         var _ = row(receiver).map(registry::delete);

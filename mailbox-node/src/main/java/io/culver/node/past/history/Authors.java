@@ -11,18 +11,18 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the names of the guests of one account, as entries have only their ids. */
-final class Authors {
+public final class Authors {
     /** The users in groups with which mailboxes are shared. */
     private final Map<AccountId, LoginName> members = new HashMap<>();
 
-    Authors(AccountState now, Groups groups) {
+    public Authors(AccountState now, Groups groups) {
         now.mailboxes().stream()
                 .flatMap(it -> it.acl().groups().stream())
                 .distinct()
                 .forEach(group -> members.putAll(groups.accounts(group)));
     }
 
-    Author of(PastChange change) {
+    public Author of(PastChange change) {
         Optional<AccountId> guest = Author.guestOf(change.entry());
         return new Author(
                 change.entry().origin(), guest, guest.flatMap(it -> name(change.before(), it)));

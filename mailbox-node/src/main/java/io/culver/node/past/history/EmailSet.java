@@ -25,7 +25,7 @@ public final class EmailSet {
     }
 
     /** The contents of these messages. */
-    static EmailSet of(List<SelectedRows> selected) {
+    public static EmailSet of(List<SelectedRows> selected) {
         EmailSet set = new EmailSet();
         selected.forEach(it -> it.rows().stream().forEach(row -> set.add(it.segment().email(row))));
         return set;
@@ -35,6 +35,12 @@ public final class EmailSet {
     public static EmailSet of(AccountState state) {
         EmailSet set = new EmailSet();
         state.mailboxes().forEach(it -> set.addAll(of(it.messages())));
+        return set;
+    }
+
+    public static EmailSet with(List<EmailId> emails) {
+        EmailSet set = new EmailSet();
+        emails.forEach(set::add);
         return set;
     }
 
@@ -52,16 +58,16 @@ public final class EmailSet {
         return hadIt;
     }
 
-    void addAll(EmailSet other) {
+    public void addAll(EmailSet other) {
         ids.or(other.ids);
     }
 
-    void removeAll(EmailSet other) {
+    public void removeAll(EmailSet other) {
         ids.andNot(other.ids);
     }
 
     /** A new set. */
-    EmailSet minus(EmailSet other) {
+    public EmailSet minus(EmailSet other) {
         EmailSet rest = new EmailSet();
         rest.addAll(this);
         rest.removeAll(other);
@@ -69,7 +75,7 @@ public final class EmailSet {
     }
 
     /** A new set. */
-    EmailSet intersect(EmailSet other) {
+    public EmailSet intersect(EmailSet other) {
         return minus(minus(other));
     }
 
@@ -77,16 +83,16 @@ public final class EmailSet {
         return ids.contains(email.value());
     }
 
-    long size() {
+    public long size() {
         return ids.getLongCardinality();
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return size() == 0;
     }
 
     /** The {@code count} highest ids, which are those of the newest contents, descending. */
-    List<EmailId> highest(int count) {
+    public List<EmailId> highest(int count) {
         List<EmailId> highest = new ArrayList<>();
         for (var it = ids.getReverseLongIterator(); it.hasNext() && highest.size() < count; ) {
             highest.add(new EmailId(it.next()));

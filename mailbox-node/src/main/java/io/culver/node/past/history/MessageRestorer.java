@@ -1,6 +1,7 @@
 package io.culver.node.past.history;
 
 import io.culver.mailbox.domain.Answer;
+import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.PastSeen;
 import io.culver.mailbox.domain.Request;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -195,10 +197,20 @@ final class MessageRestorer {
 
     /** Returns the number of expunged messages. */
     long removeCopies(MailboxId mailbox, UidSet uids) {
+        return expunge(uids, it -> new Request.RemoveCopies(mailbox, it));
+    }
+
+    /** Likewise, whether or not they have copies. */
+    long remove(MailboxState mailbox, UidSet uids) {
+        return expunge(
+                uids, it -> new Request.RemoveMessages(mailbox.id(), mailbox.uidValidity(), it));
+    }
+
+    private long expunge(UidSet uids, Function<UidSet, Request> requests) {
         long removed = 0;
         for (UidSet batch : batches(uids)) {
             advance(0);
-            var request = new Request.RemoveCopies(mailbox, batch);
+            Request request = requests.apply(batch);
             removed +=
                     owner.execute(Attempt.first(newOp()), request, Answer.Expunged.class)
                             .result()

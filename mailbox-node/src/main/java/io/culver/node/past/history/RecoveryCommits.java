@@ -88,7 +88,7 @@ final class RecoveryCommits {
                 restored,
                 moved + carried(name),
                 flagged.build().size(),
-                target.removals.build().size());
+                target.removals.build().size() + target.deletions.build().size());
     }
 
     private List<NewMessage> examples() {
@@ -195,7 +195,8 @@ final class RecoveryCommits {
         long removed =
                 plan.named(it.name())
                         .map(mailbox ->
-                                restorer.removeCopies(mailbox.id(), target(it).removals.build()))
+                                restorer.removeCopies(mailbox.id(), target(it).removals.build())
+                                        + restorer.remove(mailbox, target(it).deletions.build()))
                         .orElse(0L);
         return new Recovered.Mailbox(
                 it.name(),

@@ -46,6 +46,7 @@ public final class RecoveryPlan {
         final Map<MailboxId, UidSet.Builder> moves = new LinkedHashMap<>();
         final List<Supplier<Stream<NewMessage>>> restores = new ArrayList<>();
         final UidSet.Builder removals = UidSet.builder();
+        final UidSet.Builder deletions = UidSet.builder();
 
         /** The deleted mailbox that it replaces, if it is created. */
         Optional<MailboxState> past = Optional.empty();
@@ -136,6 +137,11 @@ public final class RecoveryPlan {
     /** Expunges a message at the end, if the account has another copy then. */
     public void removeCopy(MailboxId mailbox, Uid uid) {
         target(nameOf(mailbox).orElseThrow()).removals.add(uid);
+    }
+
+    /** Expunges a message that was restored. */
+    public void remove(MailboxId mailbox, Uid uid) {
+        target(nameOf(mailbox).orElseThrow()).deletions.add(uid);
     }
 
     /** Counts messages or mailboxes that stay as others have left them. */

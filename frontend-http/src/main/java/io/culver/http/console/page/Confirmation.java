@@ -1,0 +1,40 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import java.util.Map;
+
+/** Asks before a change that cannot be taken back. */
+final class Confirmation {
+    private Confirmation() {}
+
+    /**
+     * The question has the text {@code confirm.NAME}. Its page sends the same form again, which
+     * must have no password.
+     *
+     * @param about the field whose values the question names
+     */
+    static Route.Page before(String name, String about, Route.Page change) {
+        return visit ->
+                visit.form().has("confirmed")
+                        ? change.answer(visit)
+                        : visit.show(
+                                "confirm",
+                                Map.of(
+                                        "question",
+                                        visit.words()
+                                                .say(
+                                                        "confirm." + name,
+                                                        visit.form().all(about, String.class)),
+                                        "back",
+                                        back(visit)));
+    }
+
+    private static String back(Visit visit) {
+        return LoginPage.next(
+                visit.request()
+                        .header("referer")
+                        .map(it -> it.replaceFirst("^https?://[^/]*", ""))
+                        .filter(it -> Pages.find("GET", it.replaceFirst("\\?.*", "")).isPresent()));
+    }
+}

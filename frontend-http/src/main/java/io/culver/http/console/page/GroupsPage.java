@@ -1,0 +1,59 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Link;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.node.api.Operation;
+import io.culver.node.group.AddToGroup;
+import io.culver.node.group.ListGroups;
+import io.culver.node.group.RemoveFromGroup;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Groups and their users. A group exists while it has any. */
+final class GroupsPage {
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/groups", GroupsPage::show),
+                    Route.post(
+                            "/groups/add",
+                            visit -> change(visit, "name", "user", AddToGroup::new),
+                            GroupsPage::show),
+                    Route.post(
+                            "/groups/remove",
+                            visit -> change(visit, "group", "removed", RemoveFromGroup::new),
+                            GroupsPage::show));
+
+    private GroupsPage() {}
+
+    private static Response show(Visit visit) {
+        Optional<GroupName> group = visit.form().optional("group", GroupName.class);
+        return visit.show(
+                "groups",
+                Map.of(
+                        "group",
+                        group,
+                        "page",
+                        visit.run(
+                                new ListGroups(
+                                        group, visit.form().text("after"), Optional.empty()))));
+    }
+
+    private static Response change(
+            Visit visit,
+            String groupField,
+            String userField,
+            BiFunction<GroupName, LoginName, Operation<?, ?>> operation) {
+        GroupName group = visit.form().requiredTyped(groupField, GroupName::parse);
+        var _ =
+                visit.run(
+                        operation.apply(
+                                group, visit.form().requiredTyped(userField, LoginName::new)));
+        return Response.seeOther(Link.to("/groups", "group", group, "done", "saved"));
+    }
+}

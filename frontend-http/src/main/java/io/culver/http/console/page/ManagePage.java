@@ -1,0 +1,108 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Link;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.node.account.ChangeAlias;
+import io.culver.node.account.DeleteAccount;
+import io.culver.node.account.RenameAccount;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.listing.SetPerson;
+import io.culver.node.transfer.ExportMail;
+import io.culver.node.transfer.ImportMail;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** What an administrator does to one account: its names, its mail as files, and its end. */
+final class ManagePage {
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/manage", ManagePage::show),
+                    post("person", ManagePage::setPerson),
+                    post("alias", visit -> alias(visit, "alias", false)),
+                    post("unalias", visit -> alias(visit, "removed", true)),
+                    post("rename", ManagePage::rename),
+                    post("delete", Confirmation.before("delete", "account", ManagePage::delete)),
+                    post("erase", Confirmation.before("erase", "account", ManagePage::erase)),
+                    post("export", ManagePage::export),
+                    post("import", ManagePage::importFile),
+                    post("fetch", ManagePage::importServer));
+
+    private ManagePage() {}
+
+    private static Route post(String name, Route.Page change) {
+        return Route.post("/manage/" + name, change, ManagePage::show);
+    }
+
+    private static Response show(Visit visit) {
+        return visit.show("manage", Map.of("account", visit.run(new ShowAccount(visit.account()))));
+    }
+
+    private static Response setPerson(Visit visit) {
+        var _ = visit.run(new SetPerson(visit.account(), visit.form().entered("person")));
+        return visit.done("/manage", "saved");
+    }
+
+    private static Response alias(Visit visit, String field, boolean removes) {
+        var _ =
+                visit.run(
+                        new ChangeAlias(
+                                visit.account(),
+                                visit.form().requiredTyped(field, LoginName::new),
+                                removes));
+        return visit.done("/manage", "saved");
+    }
+
+    private static Response rename(Visit visit) {
+        LoginName next = visit.form().requiredTyped("newName", LoginName::new);
+        var _ = visit.run(new RenameAccount(visit.account(), next, visit.form().has("keep")));
+        return Response.seeOther(Link.to("/manage", "account", next, "done", "saved"));
+    }
+
+    private static Response delete(Visit visit) {
+        var _ = visit.run(new DeleteAccount(visit.account(), false));
+        return Response.seeOther(
+                Link.to("/accounts/undelete", "name", visit.account(), "done", "deleted"));
+    }
+
+    private static Response erase(Visit visit) {
+        var _ = visit.run(new DeleteAccount(visit.account(), true));
+        return Response.seeOther(Link.to("/accounts", "done", "erased"));
+    }
+
+    private static Response export(Visit visit) {
+        return TasksPage.start(
+                visit, new ExportMail(visit.account(), Optional.empty(), Optional.empty()));
+    }
+
+    private static Response importFile(Visit visit) {
+        var _ = visit.run(new ShowAccount(visit.account())); // before the file is sent
+        return TasksPage.start(
+                visit,
+                ImportMail.of(
+                        visit.account(),
+                        Optional.of(Upload.store(visit, "mail")),
+                        Optional.empty(),
+                        Optional.empty(),
+                        Optional.empty()));
+    }
+
+    private static Response importServer(Visit visit) {
+        Form form = visit.form();
+        return TasksPage.start(
+                visit,
+                ImportMail.of(
+                        visit.account(),
+                        Optional.empty(),
+                        Optional.of(
+                                form.requiredTyped(
+                                        "server", it -> it.contains("://") ? it : "imaps://" + it)),
+                        Optional.of(form.requiredTyped("user", it -> it)),
+                        Optional.of(form.required("password", Secret.class))));
+    }
+}

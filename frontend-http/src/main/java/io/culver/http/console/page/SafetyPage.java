@@ -1,0 +1,166 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Cookie;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.Secret;
+import io.culver.node.access.ShowAccessTrail;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.api.AccountOrSession;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Paged;
+import io.culver.node.api.TextForms;
+import io.culver.node.login.EndSessions;
+import io.culver.node.login.ListAppPasswords;
+import io.culver.node.login.ListLogins;
+import io.culver.node.login.ListSessions;
+import io.culver.node.login.LockOutOthers;
+import io.culver.node.login.RenewRecoveryCodes;
+import io.culver.node.login.RevokeAppPassword;
+import io.culver.node.login.ShowSecondFactor;
+import io.culver.node.mailbox.Grantee;
+import io.culver.node.mailbox.ListShares;
+import io.culver.node.mailbox.RightLetters;
+import io.culver.node.mailbox.ShareMailbox;
+import io.culver.node.past.GiveConsent;
+import io.culver.node.past.ListActivity;
+import io.culver.node.past.ShowConsent;
+import io.culver.node.past.WithdrawConsent;
+import io.culver.node.sieve.DeactivateScript;
+import io.culver.node.sieve.ListRules;
+import io.culver.node.sieve.RemoveRule;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** All that has access to an account, and what was done to its ways in. */
+final class SafetyPage {
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/safety", SafetyPage::show),
+                    Route.post("/safety/lock-out", SafetyPage::lockOut, SafetyPage::show),
+                    Route.post("/safety/end", SafetyPage::end, SafetyPage::show),
+                    Route.post("/safety/recovery-codes", SafetyPage::renewCodes, SafetyPage::show),
+                    change(
+                            "revoke",
+                            visit ->
+                                    new RevokeAppPassword(
+                                            visit.account(),
+                                            visit.form().required("revoked", String.class)),
+                            page -> Confirmation.before("revoke", "revoked", page)),
+                    change(
+                            "stop-forward",
+                            visit ->
+                                    new RemoveRule(
+                                            visit.account(),
+                                            visit.form().required("rule", String.class))),
+                    change("stop-script", visit -> new DeactivateScript(visit.account())),
+                    change(
+                            "unshare",
+                            visit ->
+                                    new ShareMailbox(
+                                            visit.account(),
+                                            visit.form().required("mailbox", MailboxName.class),
+                                            visit.form().required("grantee", Grantee.class),
+                                            new RightLetters(""),
+                                            Optional.empty())),
+                    change("allow", visit -> new GiveConsent(visit.account())),
+                    change("withdraw", visit -> new WithdrawConsent(visit.account())));
+
+    private SafetyPage() {}
+
+    private static Route change(String name, Function<Visit, Operation<?, ?>> operation) {
+        return change(name, operation, UnaryOperator.identity());
+    }
+
+    private static Route change(
+            String name,
+            Function<Visit, Operation<?, ?>> operation,
+            UnaryOperator<Route.Page> guard) {
+        return Route.post(
+                "/safety/" + name,
+                guard.apply(visit -> {
+                    var _ = visit.run(operation.apply(visit));
+                    return visit.done("/safety", "saved");
+                }),
+                SafetyPage::show);
+    }
+
+    private static Response show(Visit visit) {
+        LoginName account = visit.account();
+        Map<String, Object> values = new HashMap<>();
+        ListLogins.History logins = visit.run(new ListLogins(account));
+        values.put("logins", logins);
+        values.put("sessions", sessions(visit));
+        values.put("factor", visit.run(new ShowSecondFactor(account)));
+        values.put("passwords", visit.run(new ListAppPasswords(account)).passwords());
+        values.put("trail", visit.run(new ShowAccessTrail(account)).changes());
+        boolean isReadable = visit.run(new ShowAccount(account)).storage().isPresent();
+        if (isReadable && visit.may(ListShares.class)) {
+            values.put(
+                    "shares",
+                    visit.run(new ListShares(account, Optional.empty(), Optional.of(Paged.MOST)))
+                            .given());
+            values.put("consent", visit.run(new ShowConsent(account)));
+        }
+        if (isReadable && visit.may(ListRules.class)) {
+            values.put("filters", visit.run(new ListRules(account)));
+        }
+        values.put(
+                "devices",
+                Devices.join(
+                        logins.devices(),
+                        isReadable && visit.may(ListActivity.class)
+                                ? visit.run(new ListActivity(account, Optional.empty())).devices()
+                                : List.of()));
+        return visit.show("safety", values);
+    }
+
+    static ListSessions.Listed sessions(Visit visit) {
+        return visit.run(
+                new ListSessions(Optional.of(visit.account()), Optional.empty(), Optional.empty()));
+    }
+
+    private static Response lockOut(Visit visit) {
+        LockOutOthers.Ended ended =
+                visit.run(
+                        new LockOutOthers(
+                                visit.account(),
+                                Secret.of(Cookie.LOGIN.in(visit.request()).orElseThrow())));
+        return Cookie.LOGIN.set(
+                TextForms.format(ended.token()),
+                visit.request(),
+                visit.done(
+                        "/safety",
+                        ended.silentFrontEnds() > 0 ? "some-sessions-ended" : "locked-out"));
+    }
+
+    private static Response end(Visit visit) {
+        var end =
+                new EndSessions(
+                        new AccountOrSession(visit.account().value()),
+                        visit.form().text("session"));
+        return visit.done(
+                "/safety",
+                visit.run(end).silentFrontEnds() > 0 ? "some-sessions-ended" : "sessions-ended");
+    }
+
+    private static Response renewCodes(Visit visit) {
+        return visit.show(
+                "secrets",
+                Map.of(
+                        "title",
+                        "safety.codes",
+                        "back",
+                        visit.link("/safety"),
+                        "secrets",
+                        visit.run(new RenewRecoveryCodes(visit.account(), visit.form().proof()))
+                                .codes()));
+    }
+}

@@ -1,0 +1,82 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Failure;
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.LoginName;
+import io.culver.model.MailException;
+import io.culver.node.account.ChangeQuota;
+import io.culver.node.account.DeleteAccount;
+import io.culver.node.account.DisableAccount;
+import io.culver.node.account.EnableAccount;
+import io.culver.node.account.QuotaAmount;
+import io.culver.node.api.Operation;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** One action on the ticked accounts of the table. Each has its own outcome. */
+public final class SeveralAccounts {
+    /** More than a page of the table has. */
+    private static final int MOST = 200;
+
+    public enum Action {
+        DISABLE,
+        ENABLE,
+        QUOTA,
+        DELETE
+    }
+
+    private SeveralAccounts() {}
+
+    static Response act(Visit visit) {
+        Form form = visit.form();
+        List<LoginName> ticked = form.all("ticked", LoginName.class);
+        if (ticked.isEmpty() || ticked.size() > MOST) {
+            throw Failure.of(400, ticked.isEmpty() ? "error.none-ticked" : "error.limit").refusal();
+        }
+        return switch (form.required("what", Action.class)) {
+            case DISABLE -> each(visit, ticked, DisableAccount::new);
+            case ENABLE -> each(visit, ticked, EnableAccount::new);
+            case QUOTA -> {
+                var storage = Optional.of(form.requiredTyped("storage", QuotaAmount::new));
+                yield each(
+                        visit,
+                        ticked,
+                        it -> new ChangeQuota(it, storage, Optional.empty(), Optional.empty()));
+            }
+            case DELETE ->
+                    Confirmation.before(
+                                    "delete",
+                                    "ticked",
+                                    _ -> each(visit, ticked, it -> new DeleteAccount(it, false)))
+                            .answer(visit);
+        };
+    }
+
+    private static Response each(
+            Visit visit, List<LoginName> accounts, Function<LoginName, Operation<?, ?>> operation) {
+        Map<LoginName, Failure> refused = new LinkedHashMap<>();
+        for (LoginName it : accounts) {
+            try {
+                var _ = visit.run(operation.apply(it));
+            } catch (MailException refusal) {
+                refused.put(
+                        it, visit.explain(refusal.error(), String.valueOf(refusal.getMessage())));
+            }
+        }
+        AccountTable table = AccountTable.of(visit);
+        return visit.show(
+                "several",
+                Map.of(
+                        "changed",
+                        accounts.size() - refused.size(),
+                        "refused",
+                        refused,
+                        "back",
+                        table.link("/accounts", table.order())));
+    }
+}

@@ -1,0 +1,148 @@
+package io.culver.http.console.page;
+
+import io.culver.http.console.frame.Failure;
+import io.culver.http.console.frame.Form;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.frame.Visit;
+import io.culver.http.web.Response;
+import io.culver.model.EmailId;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.node.account.ShowAccount;
+import io.culver.node.past.FindMessages;
+import io.culver.node.past.ListUndelivered;
+import io.culver.node.past.RowId;
+import io.culver.node.past.ShowRow;
+import io.culver.node.past.ShowStory;
+import io.culver.node.past.ShowTimeline;
+import io.culver.node.past.UndoRow;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * What has left its place, and the way back. Undo asks nothing first, as its result can be undone,
+ * too.
+ */
+final class TimelinePage {
+    /** With its angle brackets, which tell it from a sender's address. */
+    private static final Pattern MESSAGE_ID = Pattern.compile("<[^<>\\s]+>");
+
+    private static final Optional<Integer> SIZE = Optional.of(Listing.SIZE);
+
+    static final List<Route> ROUTES =
+            List.of(
+                    Route.get("/timeline", TimelinePage::show),
+                    Route.get("/timeline/row", TimelinePage::row),
+                    Route.get("/timeline/story", TimelinePage::story),
+                    Route.get("/timeline/undelivered", TimelinePage::undelivered),
+                    Route.post("/timeline/undo", TimelinePage::undo, TimelinePage::row));
+
+    private TimelinePage() {}
+
+    private static Response show(Visit visit) {
+        Form form = visit.form();
+        LoginName account = visit.account();
+        Optional<String> text = form.text("q");
+        boolean isShown = HistoryPage.showsSubjects(visit);
+        if (isMessageId(text, isShown)) {
+            return Response.seeOther(visit.link("/timeline/story", "q", text));
+        }
+        Map<String, Object> values = new HashMap<>();
+        values.put(
+                "page",
+                visit.run(
+                        new ShowTimeline(
+                                account,
+                                text,
+                                form.optional("mailbox", MailboxName.class),
+                                form.text("device"),
+                                form.optional("owner", LoginName.class),
+                                form.text("after"),
+                                SIZE)));
+        values.put("kept", visit.run(new ShowAccount(account)).retention());
+        values.put("isShown", isShown);
+        if (text.isPresent() && !form.has("after")) {
+            values.put("found", visit.run(new FindMessages(account, text.get())));
+            values.put(
+                    "undelivered",
+                    visit.run(new ListUndelivered(account, text, Optional.empty(), SIZE))
+                            .messages());
+        }
+        return visit.show("timeline", values);
+    }
+
+    private static boolean isMessageId(Optional<String> text, boolean showsSubjects) {
+        return text.filter(it -> !showsSubjects || MESSAGE_ID.matcher(it).matches()).isPresent();
+    }
+
+    private static Response row(Visit visit) {
+        Form form = visit.form();
+        return visit.show(
+                "row",
+                Map.of(
+                        "page",
+                        visit.run(
+                                new ShowRow(
+                                        visit.account(),
+                                        form.required("row", RowId.class),
+                                        form.text("q"),
+                                        form.text("after"),
+                                        SIZE)),
+                        "isShown",
+                        HistoryPage.showsSubjects(visit)));
+    }
+
+    private static Response undo(Visit visit) {
+        Form form = visit.form();
+        List<EmailId> ticked = form.all("message", EmailId.class);
+        if (form.has("ticked") && ticked.isEmpty()) {
+            throw Failure.of(400, "error.none-ticked").refusal();
+        }
+        return TasksPage.start(
+                visit,
+                new UndoRow(
+                        visit.account(),
+                        form.required("row", RowId.class),
+                        form.text("q").filter(_ -> ticked.isEmpty()),
+                        ticked,
+                        false));
+    }
+
+    private static Response story(Visit visit) {
+        Optional<EmailId> message = visit.form().optional("message", EmailId.class);
+        Optional<String> text = visit.form().text("q");
+        boolean isShown = HistoryPage.showsSubjects(visit);
+        if (message.isEmpty() && !isMessageId(text, isShown)) {
+            return Response.seeOther(visit.link("/timeline", "q", text));
+        }
+        return visit.show(
+                "story",
+                Map.of(
+                        "told",
+                        visit.run(
+                                new ShowStory(
+                                        visit.account(),
+                                        message,
+                                        text.filter(_ -> message.isEmpty()))),
+                        "isShown",
+                        isShown));
+    }
+
+    private static Response undelivered(Visit visit) {
+        return visit.show(
+                "undelivered",
+                Map.of(
+                        "page",
+                        visit.run(
+                                new ListUndelivered(
+                                        visit.account(),
+                                        Optional.empty(),
+                                        visit.form().text("after"),
+                                        SIZE)),
+                        "isShown",
+                        HistoryPage.showsSubjects(visit)));
+    }
+}

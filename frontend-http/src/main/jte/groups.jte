@@ -1,0 +1,33 @@
+@import io.culver.http.console.frame.Link
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.text.Words
+@import io.culver.model.GroupName
+@import io.culver.node.group.AddToGroup
+@import io.culver.node.group.ListGroups
+@import io.culver.node.group.RemoveFromGroup
+@import java.util.Optional
+@param Visit v
+@param Words t
+@param Optional<GroupName> group
+@param ListGroups.Page page
+@template.part.page(v, title = "groups.title", lead = group.map(it -> t.say("groups.users", it)).orElse(t.say("groups.lead")), content = @`
+    <div class="card">
+        <ul class="list-group list-group-flush">
+            @for(var it : page.groups())<li class="list-group-item"><a href="${Link.to("/groups", "group", it)}">${t.name(it)}</a></li>@endfor
+            @for(var it : page.users())
+                @template.part.removable(v, t.name(it), Link.to("/groups/remove", "group", group, "removed", it), it.value(), v.administers(RemoveFromGroup.class))
+            @endfor
+        </ul>
+        @if(page.groups().isEmpty() && page.users().isEmpty())@template.part.empty(v, "sharing.none")@endif
+        @template.part.more(v, page.next(), Link.to("/groups", "group", group))
+    </div>
+    @if(v.administers(AddToGroup.class))
+        @template.part.card(v, "groups.add", content = @`
+            <form class="card-body narrow" method="post" action="${Link.to("/groups/add", "group", group)}">
+                @template.part.input(v, name = "name", label = "groups.name", required = true, value = group.map(GroupName::value).orElse(""))
+                @template.part.input(v, name = "user", label = "login.name", required = true)
+                <button class="btn btn-primary">${t.text("page.add")}</button>
+            </form>
+        `)
+    @endif
+`)

@@ -1,0 +1,140 @@
+@import io.culver.http.console.frame.Visit
+@import io.culver.http.console.page.Devices
+@import io.culver.http.console.page.Sentences
+@import io.culver.http.console.text.Words
+@import io.culver.node.access.AccessTrail
+@import io.culver.node.login.ListAppPasswords
+@import io.culver.node.login.ListLogins
+@import io.culver.node.login.ListSessions
+@import io.culver.node.login.LockOutOthers
+@import io.culver.node.login.RevokeAppPassword
+@import io.culver.node.login.ShowSecondFactor
+@import io.culver.node.mailbox.Share
+@import io.culver.node.mailbox.ShareMailbox
+@import io.culver.node.past.Consent
+@import io.culver.node.sieve.DeactivateScript
+@import io.culver.node.sieve.ListRules
+@import io.culver.node.sieve.RemoveRule
+@import java.util.List
+@param Visit v
+@param Words t
+@param ListLogins.History logins
+@param ListSessions.Listed sessions
+@param ShowSecondFactor.Shown factor
+@param List<ListAppPasswords.Entry> passwords
+@param List<AccessTrail.Step> trail
+@param List<Devices.Entry> devices
+@param List<Share> shares = List.of()
+@param Consent consent = null
+@param ListRules.Listed filters = null
+!{var sentences = new Sentences(t);}
+@template.part.page(v, title = "safety.title", lead = t.say("safety.lead"), content = @`
+    @template.part.alarms(v, logins.alarms())
+    @if(v.may(LockOutOthers.class))
+        <form class="card card-body" method="post" action="${v.action("/safety/lock-out")}">
+            <div><button class="btn btn-outline-danger">${t.text(v.isOwn() ? "safety.lock-out" : "safety.lock-out-other")}</button></div>
+            <p class="form-text mb-0">${t.text("safety.lock-out.help")}</p>
+        </form>
+    @endif
+    @template.part.card(v, "safety.access", content = @`
+        <ul class="list-group list-group-flush">
+            <li class="list-group-item entry">
+                <div>${t.text(factor.required() ? "safety.password-and-factor" : "safety.password")}</div>
+                <a class="btn btn-sm btn-outline-primary" href="${v.link("/security")}">${t.text("safety.change")}</a>
+            </li>
+            @for(var it : passwords)
+                @template.part.removable(v,
+                    t.say("safety.app-password", it.name(), it.used().map(at -> t.say("app-passwords.used", at)).orElse(t.say("app-passwords.unused"))),
+                    v.action("/safety/revoke", "revoked", it.name()), it.name(), v.may(RevokeAppPassword.class), "app-passwords.revoke")
+            @endfor
+            @if(filters == null)
+                <li class="list-group-item text-body-secondary">${t.text("safety.forwards-hidden")}</li>
+            @else
+                @for(var it : filters.rules())
+                    @if(it.rule().forward().isPresent())
+                        @template.part.removable(v, t.say("safety.forward", it.rule().forward().get()),
+                            v.action("/safety/stop-forward", "rule", it.id()), it.rule().forward().get(), v.may(RemoveRule.class))
+                    @endif
+                @endfor
+                @if(!filters.otherForwards().isEmpty())
+                    @template.part.removable(v, t.say("safety.script", filters.otherForwards()),
+                        v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
+                @endif
+            @endif
+            @for(var it : shares)
+                @if(!it.negative())
+                    @template.part.removable(v, t.say("history.shared", it.mailbox(), sentences.grantee(it.user(), it.group())),
+                        v.action("/safety/unshare", "mailbox", it.mailbox(), "grantee", it.with()),
+                        t.plain(it.mailbox()) + ", " + it.with().value(), v.may(ShareMailbox.class))
+                @endif
+            @endfor
+            @if(consent != null)
+                <li class="list-group-item entry">
+                    <div>${consent.until().map(it -> t.say("consent.given", it)).orElse(t.say("consent.not-given"))}</div>
+                    @if(v.isOwn() && consent.until().isPresent())
+                        @template.part.button(v, v.action("/safety/withdraw"), "consent.withdraw")
+                    @elseif(v.isOwn())
+                        @template.part.button(v, action = v.action("/safety/allow"), label = "consent.give", kind = "outline-primary")
+                    @endif
+                </li>
+            @endif
+        </ul>
+    `)
+    @template.part.sessions(v, sessions)
+    @if(factor.recoveryCodes().isPresent())
+        @template.part.card(v, "safety.codes", content = @`
+            <div class="card-body">
+                <p>${t.say("safety.codes.left", factor.recoveryCodes().get())}</p>
+                @if(v.isOwn())
+                    <form class="narrow" method="post" action="${v.action("/safety/recovery-codes")}">
+                        @template.part.proof(v)
+                        <button class="btn btn-primary">${t.text("safety.codes.make")}</button>
+                    </form>
+                @endif
+            </div>
+        `)
+    @endif
+    @if(!trail.isEmpty())
+        @template.part.card(v, "access.title", content = @`
+            <div class="card-body">
+                <ol class="timeline">
+                    @for(var it : trail)
+                        <li>
+                            ${sentences.change(it)}
+                            <div class="details"><span>${t.name(it.time())}</span><span>${sentences.author(it)}</span></div>
+                        </li>
+                    @endfor
+                </ol>
+            </div>
+        `)
+    @endif
+    @template.part.card(v, "devices.programs", content = @`
+        <ul class="list-group list-group-flush">
+            @for(var it : devices)
+                @template.part.device(v, it.logins().orElse(null), it.changes().orElse(null))
+            @endfor
+        </ul>
+        @if(devices.isEmpty())
+            @template.part.empty(v, "devices.none")
+        @endif
+    `)
+    <details class="card">
+        <summary class="card-body">${t.text("logins.title")}</summary>
+        <ul class="list-group list-group-flush border-top">
+            @for(var it : logins.logins())
+                <li class="list-group-item">
+                    @if(it.failure().isPresent())
+                        <span class="text-danger-emphasis">${t.say("logins.failed", it.count())}</span>
+                    @else
+                        ${t.say(it.sending() ? "logins.sending" : "logins.succeeded", it.count(), sentences.credential(it.credential(), it.appPassword()))}
+                    @endif
+                    <div class="details">
+                        <span>${t.name(it.last())}</span><span>${sentences.place(it.address(), it.country())}</span>
+                        @if(!it.program().isEmpty())<span>${sentences.program(it.program())}</span>@endif
+                        @if(it.failure().isPresent())<span lang="en">${t.name(it.failure().get())}</span>@endif
+                    </div>
+                </li>
+            @endfor
+        </ul>
+    </details>
+`)

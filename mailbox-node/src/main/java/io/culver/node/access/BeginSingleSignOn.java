@@ -1,0 +1,43 @@
+package io.culver.node.access;
+
+import io.culver.accounts.source.oidc.CodeFlow;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/** Fails with {@code UNAVAILABLE} if the provider is away. */
+@Description(
+        name = "console sso-begin",
+        right = Right.LOGIN,
+        reads = true,
+        needs = Release.V0_4,
+        isForConsole = true,
+        text = "Returns where a browser logs in at the OpenID provider.")
+public record BeginSingleSignOn(
+        @Argument(text = "Whether the provider must authenticate the user again.") boolean anew)
+        implements Operation<AccessTopic, BeginSingleSignOn.Begun> {
+    /** The browser keeps the verifier until it returns. */
+    public record Begun(String address, Secret verifier) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("begin-single-sign-on");
+    }
+
+    @Override
+    public Begun run(Call<AccessTopic> on) {
+        String verifier = CodeFlow.newVerifier();
+        return new Begun(
+                on.topic().requireCodeFlow().begin(verifier, anew).toASCIIString(),
+                Secret.of(verifier));
+    }
+
+    @Override
+    public void print(Begun result, Output out) {}
+}

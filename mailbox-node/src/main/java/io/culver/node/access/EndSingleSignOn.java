@@ -1,0 +1,60 @@
+package io.culver.node.access;
+
+import io.culver.accounts.source.oidc.CodeFlow;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.model.login.Identity;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Fails with {@code AUTHENTICATION_FAILED}, or with {@code UNAVAILABLE} if the provider is away.
+ */
+@Description(
+        name = "console sso-end",
+        right = Right.LOGIN,
+        needs = Release.V0_4,
+        isForConsole = true,
+        text = "Logs in to the console with what the OpenID provider has returned.")
+public record EndSingleSignOn(
+        @Argument(text = "The authorization code.") Secret code,
+        @Argument(text = "The state.") String state,
+        @Argument(text = "What the browser has kept.") Secret verifier,
+        @Argument(text = "As at the beginning.") boolean anew)
+        implements Operation<AccessTopic, LogIn.LoggedIn> {
+    @Override
+    public Audit audit() {
+        return Audit.of("log-in-by-single-sign-on");
+    }
+
+    @Override
+    public LogIn.LoggedIn run(Call<AccessTopic> on) {
+        AccessTopic topic = on.topic();
+        Instant began = topic.clock().instant();
+        var way = new ConsoleLogins.Way(topic.requireCodeFlow().demandsFactor(), anew);
+        Identity user =
+                topic.passwordCheck()
+                        .check(
+                                CodeFlow.credential(code, state, TextForms.format(verifier), anew),
+                                on.caller());
+        return new LogIn.LoggedIn(
+                topic.logins()
+                        .begin(
+                                user.account().toString(),
+                                topic.callers().of(user.user(), user.account()),
+                                user.credential(),
+                                began,
+                                Optional.of(way)));
+    }
+
+    @Override
+    public void print(LogIn.LoggedIn result, Output out) {}
+}

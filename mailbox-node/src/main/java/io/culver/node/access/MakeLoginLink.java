@@ -1,0 +1,67 @@
+package io.culver.node.access;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.net.URI;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+
+/** Fails with {@code CANNOT} for a disabled account, and without {@code culver.console.address}. */
+@Description(
+        name = "account login-link",
+        right = Right.LINKS,
+        needs = Release.V0_4,
+        text = {
+            "Makes a link that logs the user in to the console: once, and within five minutes.",
+            "It replaces the account's earlier link, gives no rights of an administrator, and shows in the user's history."
+        })
+public record MakeLoginLink(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account)
+        implements Operation<AccessTopic, MakeLoginLink.Made> {
+    public record Made(Secret link, Instant expires) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("make-login-link").withAccount(account);
+    }
+
+    @Override
+    public Made run(Call<AccessTopic> on) {
+        AccessTopic topic = on.topic();
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        URI console =
+                topic.config()
+                        .address()
+                        .orElseThrow(() ->
+                                new MailException(
+                                        MailError.CANNOT, "culver.console.address is not set"));
+        if (entry.isDisabled()) {
+            throw new MailException(MailError.CANNOT, "the account is disabled");
+        }
+        Instant end =
+                topic.clock().instant().plus(AccessLimits.FRESH).truncatedTo(ChronoUnit.SECONDS);
+        Secret token =
+                topic.links().make(topic.callers().of(entry.login(), entry.account()), on.caller());
+        topic.trail().record(on.caller(), entry.account(), AccessTrail.Kind.LOGIN_LINK_MADE);
+        return new Made(
+                Secret.of(console.resolve("/login/link?key=" + TextForms.format(token)).toString()),
+                end);
+    }
+
+    @Override
+    public void print(Made made, Output out) {
+        out.line("%s", TextForms.format(made.link()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.culver.node.access;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+
+/**
+ * The name is no {@link LoginName}, as this changes no account, and the name may have none. Fails
+ * with {@code NO_SUCH_ACCOUNT}.
+ */
+@Description(
+        name = "support remove",
+        right = Right.ACCOUNTS,
+        text = "Takes the rights from somebody who supports this domain and no other.")
+public record RemoveSupport(
+        @Argument(label = "DOMAIN", text = "The domain, such as example.org.") DomainName domain,
+        @Argument(label = "NAME", text = "As support list has it.") String name)
+        implements Operation<AccessTopic, Operation.Done> {
+    public RemoveSupport {
+        name = new LoginName(name).value();
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("remove-support").withDomain(domain).withNewName(new LoginName(name));
+    }
+
+    @Override
+    public Done run(Call<AccessTopic> on) {
+        var login = new LoginName(name);
+        if (!new ListSupport(domain).run(on).names().contains(login)
+                || !on.topic().administrators().remove(login)) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "the domain has no such support");
+        }
+        return new Done();
+    }
+
+    @Override
+    public void print(Done done, Output out) {
+        out.line("%s no longer supports %s", name, domain);
+    }
+}

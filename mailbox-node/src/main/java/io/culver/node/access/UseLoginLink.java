@@ -1,0 +1,60 @@
+package io.culver.node.access;
+
+import io.culver.model.AccountId;
+import io.culver.model.Secret;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.util.Optional;
+
+/**
+ * Fails with {@code AUTHENTICATION_FAILED}, also if the link's maker was removed, or the user's
+ * sessions were ended.
+ */
+@Description(
+        name = "console link",
+        right = Right.LOGIN,
+        isForConsole = true,
+        text = "Logs in to the console by a link.")
+public record UseLoginLink(@Argument(text = "The key in the link.") Secret key)
+        implements Operation<AccessTopic, LogIn.LoggedIn> {
+    @Override
+    public Audit audit() {
+        return Audit.of("log-in-by-link");
+    }
+
+    @Override
+    public LogIn.LoggedIn run(Call<AccessTopic> on) {
+        AccessTopic topic = on.topic();
+        LoginLinks.Link link = topic.links().use(Token.parse(TextForms.format(key)));
+        Caller user =
+                topic.callers()
+                        .byKey(link.maker())
+                        .flatMap(_ -> topic.callers().byKey(link.user()))
+                        .orElseThrow(LoginLinks::refusal);
+        AccountId account = user.account().orElseThrow();
+        Secret token =
+                topic.logins()
+                        .begin(
+                                account.toString(),
+                                user,
+                                LoginLinks.CREDENTIAL,
+                                link.made(),
+                                Optional.of(new ConsoleLogins.Way(false, true)));
+        topic.trail()
+                .record(
+                        topic.callers().byToken(TextForms.format(token)).at(on.caller().address()),
+                        account,
+                        AccessTrail.Kind.LOGIN_LINK_USED);
+        return new LogIn.LoggedIn(token);
+    }
+
+    @Override
+    public void print(LogIn.LoggedIn result, Output out) {}
+}

@@ -1,0 +1,121 @@
+package io.culver.node.attention;
+
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.round.Round;
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.model.login.LoginAlarm;
+import io.culver.node.api.Commands;
+import io.culver.node.api.Table;
+import io.culver.node.api.Topic;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the latest login alarms of each domain, and of all. A node stores them every few seconds,
+ * so that a login never waits for that.
+ */
+public record AttentionTopic(
+        Registry registry, HostedDomains domains, BlockingQueue<Alarm> waiting, Clock clock)
+        implements Topic {
+    public static final Commands<AttentionTopic> COMMANDS =
+            new Commands<>(List.of(ListAlarms.class), Map.of());
+
+    /** Of each list. */
+    static final int KEPT = 50;
+
+    private static final Duration AGE = Duration.ofDays(7);
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final int WAITING = 1_000;
+    private static final String ROW = "latest";
+
+    public record Alarm(Instant time, LoginName account, String accountId, LoginAlarm.Kind kind) {}
+
+    /** Newest first. */
+    public record Alarms(List<Alarm> alarms) {}
+
+    public static AttentionTopic of(MailboxService core) {
+        var topic =
+                new AttentionTopic(
+                        core.accounts().store().registry(),
+                        core.accounts().domains(),
+                        new ArrayBlockingQueue<>(WAITING),
+                        core.node().clock());
+        core.accounts()
+                .loginHistory()
+                .afterAlarm((user, account, alarm) -> {
+                    var _ =
+                            topic.waiting.offer(
+                                    new Alarm(
+                                            alarm.time(), user, account.toString(), alarm.kind()));
+                });
+        return topic;
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(Round.every(PERIOD, "alarms", _ -> store()));
+    }
+
+    void store() {
+        List<Alarm> all = new ArrayList<>();
+        if (waiting.drainTo(all) > 0) {
+            add(Optional.empty(), all);
+            all.stream()
+                    .collect(Collectors.groupingBy(it -> domains.domainOf(it.account)))
+                    .forEach(this::add);
+        }
+    }
+
+    private void add(Optional<DomainName> domain, List<Alarm> more) {
+        var _ = table(domain).deleteIfDamaged(ROW);
+        var _ =
+                table(domain)
+                        .update(
+                                ROW,
+                                row ->
+                                        Optional.of(
+                                                latest(
+                                                        Stream.concat(
+                                                                more.stream(),
+                                                                row.stream()
+                                                                        .flatMap(it ->
+                                                                                it
+                                                                                        .alarms
+                                                                                        .stream())))));
+    }
+
+    Alarms latest(Stream<Alarm> alarms) {
+        Instant since = clock.instant().minus(AGE);
+        return new Alarms(
+                alarms.filter(it -> it.time.isAfter(since))
+                        .distinct()
+                        .sorted(Comparator.comparing(Alarm::time).reversed())
+                        .limit(KEPT)
+                        .toList());
+    }
+
+    /**
+     * @param domain absent for all
+     */
+    Stream<Alarm> in(Optional<DomainName> domain) {
+        return table(domain).findIfSound(ROW).stream().flatMap(it -> it.alarms.stream());
+    }
+
+    private Table<Alarms> table(Optional<DomainName> domain) {
+        return new Table<>(
+                registry, "alarms @" + domain.map(DomainName::value).orElse(""), Alarms.class);
+    }
+}

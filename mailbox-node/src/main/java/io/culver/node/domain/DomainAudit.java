@@ -1,0 +1,110 @@
+package io.culver.node.domain;
+
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.Registry;
+import io.culver.model.DomainName;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Caller;
+import io.culver.node.api.Description;
+import io.culver.node.api.Field;
+import io.culver.node.api.Journal;
+import io.culver.node.api.Operation;
+import io.culver.node.api.OperationType;
+import io.culver.node.api.RawJson;
+import io.culver.node.api.RecordJson;
+import io.culver.node.api.Right;
+import io.culver.node.api.Table;
+import io.culver.node.api.TextForms;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The latest changes that administrators and the operator have made in each domain that was added.
+ */
+public record DomainAudit(Registry registry, HostedDomains domains, Clock clock) {
+    private static final Logger log = LoggerFactory.getLogger(DomainAudit.class);
+
+    /** 10,000 lines. */
+    private static final int PAGES = 400;
+
+    /** Calls that change nothing of interest. */
+    private static final Pattern LEFT_OUT =
+            Pattern.compile("(preview|find|list|show)-.*|confirm-events");
+
+    /**
+     * One call.
+     *
+     * @param action as in the audit log
+     * @param by absent for the operator
+     * @param other the new name, alias, or appointed user
+     * @param error absent if it succeeded, or its task was started
+     */
+    public record Line(
+            Instant time,
+            String action,
+            Optional<LoginName> by,
+            Optional<LoginName> account,
+            Optional<LoginName> other,
+            Optional<GroupName> group,
+            Optional<MailError> error) {}
+
+    /** Does not fail: the audit log has the call anyway. */
+    public void record(Operation<?, ?> operation, Caller caller, Optional<MailError> error) {
+        Description description = OperationType.of(operation).description();
+        Audit audit = operation.audit();
+        if (description.reads()
+                || description.right() == Right.LOGIN
+                || !caller.isAdministrator()
+                || LEFT_OUT.matcher(audit.action()).matches()) {
+            return;
+        }
+        var line =
+                new Line(
+                        clock.instant().truncatedTo(ChronoUnit.MILLIS),
+                        audit.action(),
+                        caller.name(),
+                        name(audit.account()).filter(it -> !it.value().startsWith("@")),
+                        name(audit.newName()),
+                        name(audit.group()).map(it -> new GroupName(it.value())),
+                        error);
+        Stream<DomainName> named =
+                Field.valuesOf(operation, "domain").stream()
+                        .map(it -> new DomainName(TextForms.format(it)));
+        try {
+            Stream.concat(
+                            named,
+                            Stream.of(line.account, line.other, name(audit.group()))
+                                    .flatMap(it -> it.flatMap(domains::domainOf).stream()))
+                    .distinct()
+                    .filter(it -> caller.has(it) && domains.find(it).isPresent())
+                    .forEach(it -> journal(it).append(new RawJson(RecordJson.write(line))));
+        } catch (MailException failure) {
+            log.atInfo()
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("Call is missing from the lines of its domain; the audit log has it");
+        }
+    }
+
+    private static Optional<LoginName> name(String text) {
+        try {
+            return Optional.of(text).filter(it -> !it.isEmpty()).map(LoginName::new);
+        } catch (IllegalArgumentException _) {
+            return Optional.empty(); // such as a receiver
+        }
+    }
+
+    Journal journal(DomainName domain) {
+        return new Journal(
+                new Table<>(registry, "domain-audit @" + domain, Journal.Page.class), PAGES);
+    }
+}

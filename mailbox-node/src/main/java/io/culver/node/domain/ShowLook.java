@@ -1,0 +1,63 @@
+package io.culver.node.domain;
+
+import io.culver.model.DomainName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Anybody may see a brand, as the login page shows it. */
+@Description(
+        name = "console look",
+        right = Right.LOGIN,
+        reads = true,
+        isForConsole = true,
+        text =
+                "Returns the brand of the caller's domain, or else of the nearest domain of a host name.")
+public record ShowLook(
+        @Argument(text = "The host name of the request.") Optional<DomainName> host,
+        @Argument(text = "Also returns the logo.") boolean withLogo)
+        implements Operation<DomainTopic, ShowLook.Look> {
+    /** The host itself, and the domains above it. */
+    private static final int LEVELS = 3;
+
+    public record Look(
+            Optional<Brands.Brand> brand, Optional<Brands.Logo> logo, boolean singleSignOn) {
+        public static final Look PLAIN = new Look(Optional.empty(), Optional.empty(), false);
+    }
+
+    @Override
+    public Audit audit() {
+        return Audit.of("show-look");
+    }
+
+    @Override
+    public Look run(Call<DomainTopic> on) {
+        Brands brands = on.topic().brands();
+        Stream<DomainName> ofHost =
+                Stream.iterate(
+                                host.map(DomainName::value).orElse(""),
+                                it -> !it.isEmpty(),
+                                it -> it.replaceFirst("^[^.]*\\.?", ""))
+                        .limit(LEVELS)
+                        .map(DomainName::new);
+        Optional<Brands.Brand> brand =
+                Stream.concat(
+                                on.caller().name().flatMap(on.topic().domains()::domainOf).stream(),
+                                ofHost)
+                        .flatMap(it -> brands.find(it).stream())
+                        .findFirst();
+        return new Look(
+                brand,
+                brand.filter(_ -> withLogo).flatMap(it -> brands.logo(it.domain())),
+                on.topic().hasSingleSignOn());
+    }
+
+    @Override
+    public void print(Look look, Output out) {}
+}

@@ -1,0 +1,58 @@
+package io.culver.node.event;
+
+import io.culver.model.LoginName;
+import io.culver.node.api.Journal;
+import io.culver.node.api.RecordJson;
+import io.culver.node.event.domain.EventKind;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * An event about an account as a whole, or about a task.
+ *
+ * @param id the same each time that the event is sent
+ * @param number counts the events of one receiver; a gap means that some were lost
+ * @param kind {@code account} or {@code task}
+ * @param account its name after the change; absent for a task without an account
+ */
+public record DirectoryEvent(
+        String id,
+        long number,
+        EventKind kind,
+        Change change,
+        Instant time,
+        Optional<LoginName> account,
+        Optional<String> accountId,
+        Optional<LoginName> formerName,
+        Optional<Long> task,
+        Optional<String> operation) {
+    /** The names are stored. */
+    public enum Change {
+        /** Also if it was undeleted, or was renamed into the receiver's domain. */
+        ADDED,
+        RENAMED,
+        ALIASES,
+        DISABLED,
+        ENABLED,
+        /** Also if it was renamed out of the receiver's domain. */
+        DELETED,
+        DONE,
+        FAILED,
+        CANCELLED
+    }
+
+    static DirectoryEvent of(Journal.Numbered stored) {
+        DirectoryEvent it = RecordJson.readResult(DirectoryEvent.class, stored.entry().text());
+        return new DirectoryEvent(
+                it.id,
+                stored.number(),
+                it.kind,
+                it.change,
+                it.time,
+                it.account,
+                it.accountId,
+                it.formerName,
+                it.task,
+                it.operation);
+    }
+}

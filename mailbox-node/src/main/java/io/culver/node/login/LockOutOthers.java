@@ -1,0 +1,58 @@
+package io.culver.node.login;
+
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.Secret;
+import io.culver.model.login.SessionFilter;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** As {@link EndSessions}, but the caller's own login to the console continues. */
+@Description(
+        name = "console lock-out",
+        right = Right.SESSIONS,
+        users = true,
+        isForConsole = true,
+        text = "Ends all sessions of an account, except the caller's login to the console.")
+public record LockOutOthers(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(text = "The token of that login.") Secret token)
+        implements Operation<LoginTopic, LockOutOthers.Ended> {
+    /** The caller's token from now on, and the number of front ends that did not respond. */
+    public record Ended(Secret token, int silentFrontEnds) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("end-sessions").withAccount(account);
+    }
+
+    @Override
+    public Ended run(Call<LoginTopic> on) {
+        AccountId id = on.accounts().find(account);
+        var silent = new AtomicInteger();
+        Runnable ending =
+                () -> {
+                    silent.set(
+                            on.topic()
+                                    .revoked()
+                                    .end(new SessionFilter.OfAccount(id))
+                                    .silentFrontEnds());
+                    on.topic().trail().record(on.caller(), id, AccessTrail.Kind.SESSIONS_ENDED);
+                };
+        if (on.caller().owns(id)) {
+            return new Ended(on.topic().logins().keepOnly(token, id, ending), silent.get());
+        }
+        ending.run();
+        return new Ended(token, silent.get());
+    }
+
+    @Override
+    public void print(Ended ended, Output out) {}
+}

@@ -1,0 +1,55 @@
+package io.culver.node.login;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.access.AccessTrail;
+import io.culver.node.access.OwnPassword;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails as {@link SecondFactors#renewRecoveryCodes} and {@link OwnPassword#require} do. */
+@Description(
+        name = "second-factor recovery-codes",
+        right = Right.ACCOUNTS,
+        needs = Release.V0_4,
+        users = true,
+        text =
+                "Makes ten recovery codes, which replace the earlier ones. Each works once in place of a one-time code.")
+public record RenewRecoveryCodes(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(isInCommand = false, text = OwnPassword.HELP) Optional<Secret> presentPassword)
+        implements Operation<LoginTopic, RenewRecoveryCodes.Made> {
+    /** They are returned only here. */
+    public record Made(List<Secret> codes) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("make-recovery-codes").withAccount(account);
+    }
+
+    @Override
+    public Made run(Call<LoginTopic> on) {
+        DirectoryEntry entry = on.accounts().names().entry(account);
+        on.topic().ownPassword().require(on.caller(), entry, presentPassword);
+        var made = new Made(on.topic().secondFactors().renewRecoveryCodes(entry.account()));
+        on.topic()
+                .trail()
+                .record(on.caller(), entry.account(), AccessTrail.Kind.RECOVERY_CODES_MADE);
+        return made;
+    }
+
+    @Override
+    public void print(Made made, Output out) {
+        made.codes().forEach(it -> out.line("%s", TextForms.format(it)));
+    }
+}

@@ -1,0 +1,89 @@
+package io.culver.node.past;
+
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Paged;
+import io.culver.node.api.Right;
+import io.culver.node.past.history.EmailSet;
+import io.culver.node.past.timeline.Present;
+import io.culver.node.past.timeline.Timelines;
+import java.util.List;
+import java.util.Optional;
+
+/** Fails as {@link Timelines#row}. */
+@Description(
+        name = "timeline messages",
+        right = Right.MAIL,
+        reads = true,
+        users = true,
+        takesLong = true,
+        text = {
+            "Lists the messages of a row of the timeline, each with the mailboxes that have it now.",
+            "Administrators see senders and subjects only with the user's consent."
+        })
+public record ShowRow(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "ROW", text = RowId.TEXT) RowId row,
+        @Argument(option = "--text", label = "TEXT", text = TimelineView.TEXT)
+                Optional<String> text,
+        @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,
+        @Argument(isInCommand = false, text = Paged.LIMIT) Optional<Integer> limit)
+        implements Operation<PastTopic, ShowRow.Page>, Paged {
+    /**
+     * A page of messages.
+     *
+     * @param rows several only for the result of an operation
+     */
+    public record Page(List<TimelineRow> rows, List<Placed> messages, Optional<String> next) {}
+
+    public record Placed(ListedMessage message, List<MailboxName> now) {}
+
+    @Override
+    public Audit audit() {
+        return Audit.of("list-messages").withAccount(account);
+    }
+
+    @Override
+    public Page run(Call<PastTopic> on) {
+        return Replays.of(account, on, id -> page(new TimelineView(this, on, id)));
+    }
+
+    private Page page(TimelineView view) {
+        TimelineView.Source source = view.of(row);
+        Timelines.Found found =
+                view.on().topic().timelines().row(source.account(), source.actor(), row.range());
+        Present present = found.present();
+        EmailSet emails = text.map(it -> view.search(found, it).emails()).orElseGet(found::emails);
+        List<NewMessage> page =
+                Cursors.page(
+                        this, found.bursts().stream().flatMap(it -> present.messages(it, emails)));
+        return new Page(
+                found.bursts().stream()
+                        .limit(Paged.MOST)
+                        .map(it -> view.row(source, present, it, it.emails().intersect(emails)))
+                        .toList(),
+                ListedMessage.of(page, source.account(), this, view.on()).stream()
+                        .map(it ->
+                                new Placed(
+                                        it,
+                                        present
+                                                .places(EmailSet.with(List.of(it.emailId())))
+                                                .stream()
+                                                .map(Present.Place::mailbox)
+                                                .toList()))
+                        .toList(),
+                Cursors.after(this, page));
+    }
+
+    @Override
+    public void print(Page page, Output out) {
+        page.messages().forEach(it -> out.line("%s now in %s", it.message().text(), it.now()));
+    }
+}

@@ -1,0 +1,76 @@
+package io.culver.node.past;
+
+import io.culver.model.EmailId;
+import io.culver.model.LoginName;
+import io.culver.model.Release;
+import io.culver.node.api.Argument;
+import io.culver.node.api.Audit;
+import io.culver.node.api.Call;
+import io.culver.node.api.Description;
+import io.culver.node.api.Operation;
+import io.culver.node.api.Output;
+import io.culver.node.api.Right;
+import io.culver.node.past.history.EmailSet;
+import io.culver.node.past.timeline.Timelines;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Fails as {@link Timelines#row} and {@link Timelines#undo}. */
+@Description(
+        name = "timeline undo",
+        right = Right.MAIL,
+        users = true,
+        task = true,
+        needs = Release.V0_4,
+        text = {
+            "Takes back a row of the timeline, or some of its messages.",
+            "Messages that others have moved since stay there, unless they are chosen. A renamed mailbox returns as a whole."
+        })
+public record UndoRow(
+        @Argument(label = "NAME", text = "The account's login name.") LoginName account,
+        @Argument(label = "ROW", text = RowId.TEXT) RowId row,
+        @Argument(option = "--text", label = "TEXT", text = TimelineView.TEXT)
+                Optional<String> text,
+        @Argument(
+                        option = "--email-id",
+                        label = "ID",
+                        text = "Only the message with this EMAILID. May be repeated.")
+                List<EmailId> emailIds,
+        @Argument(option = "--preview", text = "Shows what it would do, and changes nothing.")
+                boolean preview)
+        implements Operation<PastTopic, Recovery>, Recovery.Recovers {
+    @Override
+    public Audit audit() {
+        return Audit.of(preview ? "preview-undo-row" : "undo-row").withAccount(account);
+    }
+
+    @Override
+    public Recovery run(Call<PastTopic> on, Consumer<Recovery> progress) {
+        var view = new TimelineView(this, on, on.accounts().find(account));
+        TimelineView.Source source = view.of(row);
+        Timelines timelines = on.topic().timelines();
+        return Recovery.in(
+                source.account(),
+                this,
+                on,
+                progress,
+                (id, run) -> {
+                    Timelines.Found found = timelines.row(id, source.actor(), row.range());
+                    Optional<EmailSet> matches = text.map(it -> view.search(found, it).emails());
+                    EmailSet named = EmailSet.with(emailIds);
+                    return timelines.undo(
+                            found,
+                            emailIds.isEmpty()
+                                    ? matches
+                                    : Optional.of(matches.map(named::intersect).orElse(named)),
+                            run);
+                });
+    }
+
+    @Override
+    public void print(Recovery result, Output out) {
+        result.print(out);
+        result.undo().ifPresent(it -> out.line("the row of this result: %s", it));
+    }
+}

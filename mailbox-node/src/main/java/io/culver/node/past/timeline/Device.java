@@ -1,0 +1,31 @@
+package io.culver.node.past.timeline;
+
+import io.culver.mailbox.domain.Entry;
+import io.culver.model.AccountId;
+import io.culver.model.Actor;
+import io.culver.model.Origin;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the changes of one device have in common. Two computers with the same program and password
+ * differ in their address.
+ *
+ * @param origin without the session
+ */
+record Device(Optional<AccountId> guest, Origin origin) {
+    static Device of(Entry entry) {
+        return new Device(
+                entry.actor() instanceof Actor.Guest it
+                        ? Optional.of(it.account())
+                        : Optional.empty(),
+                entry.origin() instanceof Origin.Login it
+                        ? new Origin.Login("", Instant.EPOCH, it.credential(), it.client())
+                        : entry.origin());
+    }
+
+    /** Whether it is a command or the console, which make only few changes. */
+    boolean isOperation() {
+        return origin instanceof Origin.Operator;
+    }
+}

@@ -1,0 +1,60 @@
+package io.culver.node.past.timeline;
+
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.SelectedRows;
+import io.culver.model.EmailId;
+import io.culver.model.Flag;
+import io.culver.model.Origin;
+import io.culver.model.SpecialUse;
+import io.culver.node.past.history.EmailSet;
+import io.culver.node.past.history.PastChange;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the drafts that nobody misses: a program has stored a new version, or the sent message, and
+ * then deleted the draft.
+ */
+final class ReplacedDrafts {
+    /** The last message that each device has stored, until it has replaced a draft. */
+    private final Map<Device, Stored> stored = new HashMap<>();
+
+    private final EmailSet replaced = new EmailSet();
+
+    private record Stored(EmailId email, Instant time) {}
+
+    void appended(PastChange at, List<NewMessage> messages) {
+        if (at.entry().origin() instanceof Origin.Login && messages.size() == 1) {
+            stored.values().removeIf(it -> isOld(it, at));
+            stored.put(Device.of(at.entry()), new Stored(messages.getFirst().email(), at.time()));
+        }
+    }
+
+    private static boolean isOld(Stored it, PastChange at) {
+        return at.time().isAfter(it.time.plus(TimelineLimits.DRAFT_TIME));
+    }
+
+    /** Removes replaced drafts from the contents of messages that are being deleted. */
+    void leaveOut(PastChange at, MailboxState mailbox, List<SelectedRows> rows, EmailSet emails) {
+        if (emails.size() == 1 && !stored.isEmpty()) {
+            NewMessage message = NewMessage.all(rows).getFirst();
+            Device device = Device.of(at.entry());
+            Stored newer = stored.get(device);
+            boolean isDraft =
+                    message.flags().contains(Flag.DRAFT)
+                            || mailbox.use().equals(Optional.of(SpecialUse.DRAFTS));
+            if (isDraft
+                    && newer != null
+                    && !isOld(newer, at)
+                    && !newer.email.equals(message.email())
+                    && replaced.add(message.email())) {
+                stored.remove(device);
+            }
+        }
+        emails.removeAll(replaced);
+    }
+}

@@ -1,0 +1,51 @@
+package io.culver.standalone.config;
+
+import io.culver.node.access.ConsoleConfig;
+import io.culver.node.notice.NoticeConfig;
+import io.culver.node.notice.NoticeText;
+import io.micronaut.context.annotation.Property;
+import jakarta.inject.Singleton;
+import java.net.URI;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What the mailbox nodes do for the console. */
+@Singleton
+public record ConsoleSettings(
+        @Property(name = "culver.console.address") String address,
+        @Property(name = "culver.console.notice-from") int noticeFrom,
+        @Property(name = "culver.console.notice-language") String noticeLanguage,
+        @Property(name = "culver.console.administrators-need-second-factor")
+                boolean administratorsNeedSecondFactor,
+        @Property(name = "culver.console.client-id") String clientId,
+        @Property(name = "culver.console.client-secret-file") String clientSecretFile,
+        @Property(name = "culver.console.scope") String scope) {
+    public Optional<URI> checkedAddress() {
+        if (!address.matches(
+                "(https://[-a-zA-Z0-9.]+|http://(localhost|127\\.0\\.0\\.1))(:[0-9]{1,5})?/?|")) {
+            throw new ConfigurationException(
+                    "culver.console.address is "
+                            + address
+                            + ": give one such as https://mail.example.org, without a path");
+        }
+        return Optional.of(address).filter(it -> !it.isEmpty()).map(URI::create);
+    }
+
+    public ConsoleConfig config() {
+        return new ConsoleConfig(checkedAddress(), administratorsNeedSecondFactor);
+    }
+
+    public Optional<NoticeConfig> notices() {
+        int from = NumberRange.atLeast(0, "culver.console.notice-from", noticeFrom);
+        NoticeText text =
+                Stream.of(NoticeText.values())
+                        .filter(it -> it.name().equalsIgnoreCase(noticeLanguage))
+                        .findAny()
+                        .orElseThrow(() ->
+                                new ConfigurationException(
+                                        "culver.console.notice-language is "
+                                                + noticeLanguage
+                                                + ": give en or de"));
+        return checkedAddress().filter(_ -> from > 0).map(it -> new NoticeConfig(it, from, text));
+    }
+}

@@ -1,0 +1,198 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.Browser.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.standalone.console.LateClock;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Links, recovery codes, locking others out, and the second factor of administrators. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ConsoleLoginsTest {
+    private final LateClock clock = new LateClock();
+    private ServedApi api;
+    private String root;
+    private String panel;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        api =
+                new ServedApi(
+                        data,
+                        Map.of(
+                                "culver.store",
+                                "memory",
+                                "culver.console.address",
+                                "https://mail.example",
+                                "culver.console.administrators-need-second-factor",
+                                true),
+                        clock);
+        root = api.administrator("root", false, false);
+        panel =
+                api.call(
+                                root,
+                                "administrator add",
+                                "name",
+                                "panel",
+                                "domains",
+                                List.of("a.example"),
+                                "rights",
+                                List.of("links"))
+                        .ok()
+                        .get("token")
+                        .asText();
+    }
+
+    @AfterAll
+    void stop() {
+        api.close();
+    }
+
+    private String add(String name, String hash) {
+        api.call(root, "account add", "account", name, "hash", hash).ok();
+        return name;
+    }
+
+    private String link(String account) {
+        return api.call(panel, "account login-link", "account", account)
+                .ok()
+                .get("link")
+                .asText()
+                .replace("https://mail.example", "");
+    }
+
+    private void assertRefused(String link) {
+        assertSays(new Browser(api).post(link), "used already, or has expired");
+    }
+
+    @Test
+    void aLinkWorksOnceAndBrieflyAndStandsInForNoPassword() {
+        String ada = add("ada@a.example", "*");
+        String bob = add("bob@a.example", ServedApi.HASH);
+        assertEquals(403, api.call(root, "account login-link", "account", ada).status());
+        assertEquals(
+                404,
+                api.call(panel, "account login-link", "account", add("zed@z.example", "*"))
+                        .status());
+        var browser = new Browser(api);
+        String link = link(ada);
+        browser.get(link);
+        assertFalse(browser.isLoggedIn());
+        assertEquals(401, api.call(link.replaceFirst(".*=", ""), "caller show").status());
+        assertSays(browser.post(link), "Get mail back");
+        assertRefused(link);
+        assertSays(
+                browser.get("/safety"),
+                "Link for a login made",
+                "by the administrator panel",
+                "Logged in by a link");
+        assertEquals(
+                200, browser.post("/app-passwords/add", "name", "One", "access", "full").status());
+
+        String late = link(ada);
+        clock.lag(Duration.ofMinutes(-6));
+        assertRefused(late);
+        assertSays(
+                browser.post("/app-passwords/add", "name", "Two", "access", "full"),
+                "needs a new login first");
+        browser.post(link(bob));
+        assertEquals(
+                400, browser.post("/app-passwords/add", "name", "One", "access", "full").status());
+    }
+
+    @Test
+    void oneButtonEndsAllOtherLoginsAndListsWhatIsLeft() {
+        String eve = add("eve@a.example", ServedApi.HASH);
+        api.call(root, "account app-password add", "account", eve, "name", "Stranger").ok();
+        api.call(
+                        root,
+                        "mailbox share",
+                        "account",
+                        eve,
+                        "mailbox",
+                        "INBOX",
+                        "with",
+                        "anyone",
+                        "rights",
+                        "lr")
+                .ok();
+        api.call(
+                        root,
+                        "sieve put",
+                        "account",
+                        eve,
+                        "name",
+                        "x",
+                        "script",
+                        "redirect \"thief@b.example\";")
+                .ok();
+        api.call(root, "sieve activate", "account", eve, "name", "x").ok();
+        Browser own = Browser.of(api, eve);
+        List<Browser> others = List.of(own.copy(), Browser.of(api, eve));
+        String link = link(eve);
+        try (ImapClient program = api.imap(eve)) {
+            assertSays(
+                    own.post("/safety/lock-out"),
+                    "All other sessions have ended",
+                    "App password Stranger",
+                    "sends mail to thief@b.example",
+                    "Inbox shared with everybody");
+            assertTrue(program.read().text().startsWith("* BYE"));
+        }
+        others.forEach(it -> assertFalse(it.isLoggedIn()));
+        assertRefused(link);
+        api.call(root, "session end", "target", eve).ok();
+        assertFalse(own.isLoggedIn());
+    }
+
+    @Test
+    void administratorsNeedASecondFactorAndARecoveryCodeIsOneOnce() {
+        String sam = add("sam@a.example", ServedApi.HASH);
+        var _ = api.administrator(sam, false, false);
+        Browser browser = Browser.of(api, sam);
+        assertSays(browser.get("/accounts"), "You may not do that", "This login lacks your rights");
+        assertEquals(403, new Browser(api).post("/login/token", "token", root).status());
+        assertEquals(403, api.call(panel, "account login-link", "account", sam).status());
+
+        api.call(root, "account second-factor", "account", sam, "state", "on", "codes", true).ok();
+        String code =
+                api.call(root, "second-factor recovery-codes", "account", sam)
+                        .ok()
+                        .at("/codes/3")
+                        .asText();
+        assertEquals(
+                403,
+                browser.post("/login", "name", sam, "password", "wrong", "code", code).status());
+        assertSays(
+                browser.post(
+                        "/login",
+                        "name",
+                        sam,
+                        "password",
+                        ServedApi.PASSWORD,
+                        "code",
+                        code.toUpperCase(Locale.ROOT)),
+                "Needs attention");
+        assertSays(browser.get("/safety"), "Unused: 9");
+        assertEquals(
+                403,
+                new Browser(api)
+                        .post("/login", "name", sam, "password", ServedApi.PASSWORD, "code", code)
+                        .status());
+    }
+}

@@ -1,0 +1,129 @@
+package io.culver.standalone.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.http.console.frame.Link;
+import io.culver.http.console.frame.Route;
+import io.culver.http.console.page.Pages;
+import io.culver.standalone.StoreKeys;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Every page and form of the console, by a user, by support and by an administrator of one domain.
+ */
+@Tag("slow")
+class PageMatrixTest {
+    @Test
+    void showsAndChangesNothingOfTheOtherDomain(@TempDir Path data) throws IOException {
+        try (var domains = new TwoDomains(data, StoreKeys.MEMORY)) {
+            List<String> before = domains.otherState();
+            List<Browser> people =
+                    new ArrayList<>(List.of(Browser.of(domains.api, TwoDomains.BOB)));
+            for (boolean isSupport : List.of(true, false)) {
+                people.add(new Browser(domains.api));
+                people.getLast()
+                        .post(
+                                "/login/token",
+                                "token",
+                                domains.api.administrator(
+                                        "staff-" + isSupport, isSupport, false, TwoDomains.OWN));
+            }
+            for (Browser person : people) {
+                Pages.ALL.stream()
+                        .filter(it -> !it.isOpen())
+                        .forEach(it -> visit(person, it, domains));
+                assertTrue(person.isLoggedIn());
+            }
+            assertEquals(before, domains.otherState());
+        }
+    }
+
+    private static void visit(Browser person, Route route, TwoDomains domains) {
+        String path = route.path();
+        boolean isRead = route.method().equals("GET");
+        if (isRead) {
+            assertClean(path, person.get(path), "");
+            assertClean(path, person.get(path, "q", "zed"), "");
+            assertClean(
+                    path,
+                    person.get(
+                            path,
+                            "account",
+                            TwoDomains.ADA,
+                            "domain",
+                            TwoDomains.OWN,
+                            "group",
+                            "staff@" + TwoDomains.OWN,
+                            "name",
+                            "hook",
+                            "row",
+                            domains.row,
+                            "task",
+                            domains.ownTask,
+                            "message",
+                            "M1"),
+                    "");
+        }
+        String other = path;
+        for (String field :
+                List.of("account", "ticked", "user", "removed", "administrator", "alias")) {
+            other = Link.to(other, field, TwoDomains.ALIAS_IN_OWN);
+        }
+        String name =
+                path.startsWith("/receivers")
+                        ? "zebra-hook"
+                        : path.startsWith("/groups")
+                                ? "herd@" + TwoDomains.OTHER
+                                : TwoDomains.DELETED;
+        other =
+                Link.to(
+                        other,
+                        "domain",
+                        TwoDomains.OTHER,
+                        "group",
+                        "herd@" + TwoDomains.OTHER,
+                        "name",
+                        name,
+                        "row",
+                        domains.row,
+                        "task",
+                        domains.otherTask,
+                        "confirmed",
+                        "yes",
+                        "what",
+                        "disable",
+                        "newName",
+                        "taken@" + TwoDomains.OWN,
+                        "storage",
+                        "1M",
+                        "mailbox",
+                        "INBOX",
+                        "kind-arrived",
+                        "on");
+        assertClean(
+                other,
+                isRead ? person.get(other) : person.post(other),
+                "zebra-hook|zebra\\.example");
+    }
+
+    /**
+     * @param entered what the page may repeat
+     */
+    private static void assertClean(String path, ServedApi.Answer page, String entered) {
+        String shown = page.body().replaceAll(entered, "").toLowerCase(Locale.ROOT);
+        assertTrue(
+                page.status() < 500
+                        && page.status() != 429
+                        && !shown.contains(TwoDomains.MARK)
+                        && !shown.contains(TwoDomains.SUBJECT),
+                () -> path + ": " + Browser.text(page.body()));
+    }
+}

@@ -1,0 +1,59 @@
+package io.culver.standalone.http;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.culver.node.api.Right;
+import io.culver.node.api.TextForms;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Schemathesis makes requests from the OpenAPI file, with a fixed seed. The script fetches it. */
+@Proof(group = ProofGroup.CLIENTS, minutes = 10)
+class SchemathesisIT {
+    @Test
+    void nothingFailsAndWhatTheFileAllowsIsNotRefusedForItsForm(@TempDir Path folder)
+            throws IOException, InterruptedException {
+        try (var api =
+                new ServedApi(
+                        folder.resolve("data"),
+                        Map.of(
+                                "culver.store",
+                                "memory",
+                                "culver.console.address",
+                                "https://mail.example"))) {
+            String token =
+                    api.call(
+                                    api.administrator("root", false, false),
+                                    "administrator add",
+                                    "name",
+                                    "fuzzer",
+                                    "rights",
+                                    Stream.of(Right.values()).map(TextForms::format).toList())
+                            .ok()
+                            .get("token")
+                            .asText();
+            Process fuzzer =
+                    new ProcessBuilder(
+                                    "python3",
+                                    "-B",
+                                    Path.of("src/test/openapi/fuzz.py").toAbsolutePath().toString(),
+                                    api.uri("").toString(),
+                                    token,
+                                    Path.of("target/schemathesis").toAbsolutePath().toString())
+                            .directory(folder.toFile())
+                            .redirectErrorStream(true)
+                            .start();
+            String output =
+                    new String(fuzzer.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            System.out.println(output);
+            assertEquals(0, fuzzer.waitFor(), output);
+        }
+    }
+}

@@ -1,0 +1,322 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.Browser.assertSays;
+import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.culver.node.past.timeline.TimelineLimits;
+import io.culver.standalone.console.LateClock;
+import io.culver.standalone.http.ServedApi.Answer;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.LmtpClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The accidents of users, and how they learn of them. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class TimelinePagesTest {
+    private final LateClock clock = new LateClock();
+    private ServedApi api;
+    private String root;
+    private String ada;
+    private Browser browser;
+    private int accounts;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        api =
+                new ServedApi(
+                        data,
+                        Map.of(
+                                "culver.store",
+                                "memory",
+                                "culver.lmtp.enabled",
+                                true,
+                                "culver.lmtp.port",
+                                0,
+                                "culver.console.address",
+                                "https://mail.example",
+                                "culver.console.notice-from",
+                                20),
+                        clock);
+        root = api.administrator("root", false, false);
+    }
+
+    @AfterAll
+    void stop() {
+        api.close();
+    }
+
+    @BeforeEach
+    void logIn() {
+        ada = newAccount();
+        browser = Browser.of(api, ada);
+    }
+
+    private String newAccount() {
+        String name = "user" + ++accounts + "@a.example";
+        api.call(root, "account add", "account", name, "hash", ServedApi.HASH).ok();
+        return name;
+    }
+
+    private void fill(String account, String mailbox, int count) {
+        try (ImapClient it = api.imap(account)) {
+            var _ = it.command("CREATE " + mailbox);
+            for (int i = 1; i <= count; i++) {
+                it.append(
+                                mailbox,
+                                ("Subject: " + mailbox + " no. " + i + "\r\n\r\n")
+                                        .getBytes(StandardCharsets.UTF_8))
+                        .orThrow();
+            }
+        }
+    }
+
+    /** Runs commands as Thunderbird on the computer with this number, and returns all responses. */
+    private String on(int computer, String account, String... commands) throws IOException {
+        InetSocketAddress server = api.server.frontend().orElseThrow().address().orElseThrow();
+        try (var socket =
+                new Socket(
+                        server.getAddress(),
+                        server.getPort(),
+                        InetAddress.ofLiteral("127.0.0." + computer),
+                        0)) {
+            socket.getOutputStream()
+                    .write(
+                            "a ID (\"name\" \"Thunderbird\")\r\na LOGIN %s \"%s\"\r\na %s\r\na LOGOUT\r\n"
+                                    .formatted(
+                                            account,
+                                            ServedApi.PASSWORD,
+                                            String.join("\r\na ", commands))
+                                    .getBytes(StandardCharsets.UTF_8));
+            String responses =
+                    new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            assertFalse(responses.matches("(?s).*\na (NO|BAD).*"), responses);
+            return responses;
+        }
+    }
+
+    private void empty(int computer, String account, String mailbox) throws IOException {
+        on(computer, account, "SELECT \"" + mailbox + '"', "STORE 1:* +FLAGS (\\Deleted)", "CLOSE");
+    }
+
+    private int count(String account, String mailbox) throws IOException {
+        return Integer.parseInt(
+                on(1, account, "STATUS " + mailbox + " (MESSAGES)")
+                        .replaceFirst("(?s).*\\(MESSAGES (\\d+).*", "$1"));
+    }
+
+    private Answer undo(String row) {
+        return browser.post(Browser.form(browser.get("/timeline"), row));
+    }
+
+    @Test
+    void undoesOneOfTwoComputers() throws IOException {
+        fill(ada, "INBOX", 12);
+        on(2, ada, "SELECT INBOX", "UID MOVE 1:8 Trash");
+        on(3, ada, "SELECT INBOX", "UID MOVE 9:12 Archive");
+        assertSays(
+                browser.get("/devices/undo"),
+                "Thunderbird (127.0.0.2)",
+                "Thunderbird (127.0.0.3)",
+                "now: 8 in Trash");
+        assertSays(undo("8 messages moved from Inbox to Trash"), "8 messages are back");
+        assertEquals(List.of(8, 4), List.of(count(ada, "INBOX"), count(ada, "Archive")));
+    }
+
+    @Test
+    void listsAFolderThatWasEmptiedAfterACopy() throws IOException {
+        fill(ada, "Invoices", 5);
+        on(1, ada, "CREATE Tax", "SELECT Invoices", "COPY 1:5 Tax");
+        empty(2, ada, "Invoices");
+        assertSays(browser.get("/missing"), "5 messages deleted from Invoices", "now: 5 in Tax");
+        assertSays(
+                browser.post(
+                        Browser.form(browser.get("/timeline", "q", "NO. 3"), "1 message deleted")),
+                "1 message is back");
+        assertSays(undo("5 messages deleted"), "4 messages are back");
+        assertEquals(List.of(5, 5), List.of(count(ada, "Invoices"), count(ada, "Tax")));
+    }
+
+    private void share(String owner, String mailbox, String rights) {
+        api.call(
+                        root,
+                        "mailbox share",
+                        "account",
+                        owner,
+                        "mailbox",
+                        mailbox,
+                        "with",
+                        ada,
+                        "rights",
+                        rights)
+                .ok();
+    }
+
+    @Test
+    void aGuestUndoesInASharedMailboxWhileSheHasTheRights() throws IOException {
+        String team = newAccount();
+        fill(team, "INBOX", 5);
+        share(team, "INBOX", "lrswite");
+        share(team, "Sent", "lrswite");
+        api.call(root, "account disable", "account", team).ok();
+        api.call(root, "account shared", "account", team, "setting", "on").ok();
+        empty(1, ada, "Shared/" + team + "/INBOX");
+        String button =
+                Browser.form(browser.get("/timeline"), "5 messages deleted from Inbox of " + team);
+
+        share(team, "INBOX", "lr");
+        assertSays(browser.post(button), "You may no longer read and change this folder");
+        share(team, "INBOX", "lrswite");
+        assertSays(browser.post(button), "5 messages are back");
+        assertSays(browser.post(button), "Nothing was added twice");
+        assertEquals(5, count(ada, "Shared/" + team + "/INBOX"));
+    }
+
+    @Test
+    void aGuestLearnsNothingOfPrivateMailboxesOrOfEarlierTimes() throws IOException {
+        String bob = newAccount();
+        fill(bob, "INBOX", 3);
+        fill(bob, "Private", 4);
+        empty(9, bob, "INBOX");
+        empty(9, bob, "Private");
+        fill(bob, "INBOX", 2);
+        share(bob, "INBOX", "lrswite");
+        on(9, bob, "SELECT INBOX", "MOVE 1:2 Private");
+        Answer page = browser.get("/timeline");
+        assertFalse(page.body().matches("(?s).*(Private|127.0.0.9|deleted from).*"), page.body());
+        assertSays(undo("to another folder"), "2 messages or folders stay");
+        JsonNode rows = api.call(root, "timeline show", "account", bob).ok().get("rows");
+        assertEquals(3, rows.size());
+        for (int i = 1; i < 3; i++) {
+            assertEquals(
+                    403,
+                    browser.get("/timeline/row", "row", rows.get(i).get("id").asText()).status());
+        }
+        assertEquals(
+                403,
+                api.call(
+                                root,
+                                "timeline messages",
+                                "account",
+                                ada,
+                                "row",
+                                rows.at("/0/id").asText())
+                        .status());
+        assertEquals(0, count(bob, "INBOX"));
+    }
+
+    @Test
+    void namesTheSharedAccountsBeyondTheFirstTen() {
+        Stream.generate(this::newAccount)
+                .limit(TimelineLimits.OWNERS + 1)
+                .forEach(it -> share(it, "INBOX", "lrswite"));
+        assertEquals(
+                1,
+                api.call(api.logIn(ada, ServedApi.PASSWORD), "timeline show", "account", ada)
+                        .ok()
+                        .get("otherOwners")
+                        .size());
+    }
+
+    private void advance(Duration time) {
+        clock.lag(Duration.between(clock.instant().plus(time), Instant.now()));
+    }
+
+    @Test
+    void saysThatMailHasExpired() throws IOException {
+        fill(ada, "INBOX", 2);
+        empty(1, ada, "INBOX");
+        String button = Browser.form(browser.get("/timeline"), "2 messages");
+        api.call(root, "account retention", "account", ada, "period", "PT0S").ok();
+        assertSays(browser.post(button), "no longer kept");
+    }
+
+    @Test
+    void tellsOfALargeLossOnceADay() throws IOException {
+        String bob = newAccount();
+        String eve = newAccount();
+        for (String it : List.of(ada, bob, eve)) {
+            fill(it, "Lists", 20);
+        }
+        fill(ada, "Other", 20);
+        on(1, eve, "SELECT Lists", "MOVE 1:* Archive");
+        empty(1, ada, "Lists");
+        advance(Duration.ofSeconds(61));
+        eventually(() -> count(ada, "INBOX") == 1);
+        String notice = on(1, ada, "SELECT INBOX", "FETCH 1 BINARY[1]");
+        assertTrue(notice.contains("20 messages of the folder \"Lists\""), notice);
+        assertSays(
+                browser.get(notice.replaceFirst("(?s).*https://mail.example(\\S+).*", "$1")),
+                "20 messages deleted from Lists",
+                "Lists no. 20");
+
+        empty(1, ada, "Other");
+        advance(Duration.ofSeconds(61));
+        on(1, bob, "RENAME Lists Trash/Lists");
+        advance(Duration.ofSeconds(61));
+        eventually(() -> count(bob, "INBOX") == 1);
+        assertEquals(List.of(1, 0), List.of(count(ada, "INBOX"), count(eve, "INBOX")));
+    }
+
+    @Test
+    void theStoryHasMailThatWasNeverStored() throws IOException {
+        api.call(
+                        root,
+                        "filter add",
+                        "account",
+                        ada,
+                        "field",
+                        "subject",
+                        "match",
+                        "is",
+                        "value",
+                        "offer",
+                        "discard",
+                        true)
+                .ok();
+        api.call(root, "account quota", "account", ada, "messages", 1).ok();
+        try (var mta = new LmtpClient(api.server.lmtp().orElseThrow().address())) {
+            mta.greet();
+            for (String it : List.of("offer", "stored", "ticket", "ticket")) {
+                var _ =
+                        mta.deliver(
+                                ada,
+                                "From: Eve <eve@b.example>\r\nSubject: %s\r\nMessage-ID: <%s@b>\r\n\r\nText\r\n"
+                                        .formatted(it, it)
+                                        .getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        assertSays(browser.get("/timeline", "q", "<offer@b>"), "offer A filter discarded it Eve");
+        assertSays(
+                browser.get("/timeline", "q", "tick"), "ticket Refused, as the account was full");
+        JsonNode forSupport = api.call(root, "message undelivered", "account", ada).ok();
+        assertEquals(2, forSupport.get("messages").size());
+        assertFalse(forSupport.toString().matches(".*(offer|ticket|eve).*"));
+        JsonNode arrived =
+                api.call(root, "event list", "account", ada).ok().at("/events/0/message");
+        assertEquals(
+                List.of("<stored@b>", ada),
+                List.of(arrived.path("messageId").asText(), arrived.path("recipient").asText()));
+    }
+}
