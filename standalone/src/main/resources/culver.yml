@@ -76,7 +76,7 @@ culver:
     # The retentions that an administrator of only some domains may give to an account. Set these keys on the
     # mailbox nodes.
     shortest-retention: 0d
-    longest-retention: 36525d
+    longest-retention: 36500d
 
   # What the mailbox nodes do for the console. See docs/operating/console.md.
   console:

@@ -5,10 +5,11 @@ import shutil
 
 from judge import Skip, Trial, same
 
-from . import bad_input, staff, users
+from . import accidents, bad_input, second_day, sign_on, staff, users
 from .visitor import Visitor
 
 STEPS = [
+    sign_on.provider_is_away,
     users.bring_back_by_keyboard,
     users.undo_a_phone,
     users.look_into_the_past,
@@ -22,15 +23,23 @@ STEPS = [
     bad_input.ended_in_another_tab,
     bad_input.another_site,
     bad_input.two_people_without_script,
+    accidents.mend_each_accident,
+    users.clean_up_after_an_intruder,
+    sign_on.by_openid,
+    sign_on.by_link,
     staff.add_accounts,
     staff.watch_long_work,
     staff.administer,
+    second_day.manage_an_account,
+    second_day.use_the_table,
+    second_day.look_after_a_receiver,
+    second_day.look_after_a_domain,
     bad_input.markup_of_a_user,
     bad_input.markup_for_an_administrator,
 ]
 
 with Trial("console") as trial:
-    for program in ("chromedriver", "thunderbird"):
+    for program in ("chromedriver", "thunderbird", "npm"):
         if not shutil.which(program):
             raise Skip(f"{program} is not installed")
     you = Visitor(trial)

@@ -21,24 +21,16 @@ def orders(trial):
 
 
 def no_room(_, you):
-    you.press("Look: Orders")
-    you.reads("The account has no room for this")
-    you.lacks("Bring back")
-    you.inspect()
-    # As if the room had gone after the preview.
-    you.run("""
-        const form = Object.assign(document.createElement('form'), { method: 'post', innerHTML: '<button>Bring back</button>' });
-        form.action = location.href.replace('/look', '/bring-back');
-        document.querySelector('main').append(form);""")
-    you.press("Bring back")
+    you.press("Undo: 5")
     you.reads("The account has no room for this mail. Nothing was changed.")
-    you.press("Is anything else missing?")
-    you.reads("5 messages were deleted from Orders")
+    you.inspect()
+    you.press("Back to the timeline")
+    you.reads("5 messages deleted from Orders")
 
 
 def being_moved(_, you):
     you.go(PLAIN + "/missing?account=moving@example.org")
-    you.press("Look: Orders")
+    you.press("Undo: 5")
     you.reads("The account is being moved to another server, so nothing can be changed")
     you.press("Overview")
     you.reads("It cannot be changed")
@@ -46,7 +38,7 @@ def being_moved(_, you):
 
 def ended_in_another_tab(trial, you):
     you.log_in(BOB)
-    you.press("Look: Orders")
+    you.press("Choose: 5")
 
     def log_out():
         you.go(SECURE)
@@ -55,7 +47,7 @@ def ended_in_another_tab(trial, you):
         you.routes.add("POST /logout")
 
     you.in_another_tab(log_out)
-    you.press("Bring back")
+    you.press("Undo: 5")
     you.reads("Your session has ended", "Nothing was changed")
     equal(0, orders(trial), "the messages of Orders")
 
@@ -63,8 +55,8 @@ def ended_in_another_tab(trial, you):
 def another_site(trial, you):
     """Another port of the same host is the same site, so the browser sends its cookie."""
     you.log_in(BOB)
-    you.press("Look: Orders")
-    change = you.run("return document.querySelector('main form').action")
+    you.press("Choose: 5")
+    change = you.run("return document.querySelector('main form[method=post]').action")
     page = f"""<!DOCTYPE html><title>Another site</title>
         <main><form method="post" action="{change}"><button>Win a prize</button></form></main>
         <iframe src="{SECURE}/missing"></iframe>
@@ -103,20 +95,20 @@ def another_site(trial, you):
 
 
 def two_people_without_script(trial, you):
-    """Bob and support have the same preview open."""
+    """Bob and support have the same row open."""
     you.devtools("Emulation.setScriptExecutionDisabled", value=True)
     you.go(SECURE + "/missing")
-    you.press("Look: Orders")
+    you.press("Choose: 5")
 
     def support():
         you.go(f"{PLAIN}/missing?account={BOB}")
-        you.press("Look: Orders")
-        you.press("Bring back")
+        you.press("Choose: 5")
+        you.press("Undo: 5")
         you.reads("5 messages are back")
 
     you.in_another_tab(support)
     equal(None, you.run("return document.documentElement.dataset.bsTheme"), "what the page's script would set")
-    you.press("Bring back")
+    you.press("Undo: 5")
     you.reads("somebody else, or another tab, has brought it back already")
     equal(5, orders(trial), "the messages of Orders")
     you.devtools("Emulation.setScriptExecutionDisabled", value=False)
@@ -130,13 +122,13 @@ def stays_text(you, *texts):
 def markup_of_a_user(_, you):
     you.log_in(os.environ["CONSOLE_MARKUP_USER"])
     stays_text(you, f"deleted from {SHOWN}", "'><i id=injected>&amp; (127")
-    you.press("Look")
+    you.press("Choose")
     stays_text(you, SHOWN, "next line")
-    you.press("Show all")
-    stays_text(you, SHOWN)
     you.inspect()
-    you.press("Only this one")
-    you.press("Bring back")
+    you.press("Undo for the ticked")
+    you.reads("Please tick at least one")
+    you.tick(you.run("return document.querySelector('[type=checkbox]').value"))
+    you.press("Undo for the ticked")
     stays_text(you, "1 message is back", SHOWN)
     you.open("/story?q=" + quote(MARKUP))
     stays_text(you, SHOWN)
@@ -149,10 +141,9 @@ def markup_of_a_user(_, you):
     you.inspect()
     you.press("Restore")
     stays_text(you, "1 message is back")
-    for page in ("Overview", "History", "App passwords", "Devices"):
+    for page in ("Overview", "App passwords", "Safety", "Get mail back", "Every change"):
         you.press(page)
         stays_text(you, SHOWN)
-    you.press("Undo")
     stays_text(you, "<i id=injected>")
     you.press("Absence note")
     note = f"\n</textarea>{MARKUP}\n.\n\\"
@@ -190,7 +181,7 @@ def markup_for_an_administrator(trial, you):
     you.press("Domains")
     stays_text(you, SHOWN)
     you.press("markup.example")
-    you.press("Remove these settings")
+    you.confirm("Remove these settings")
 
     you.open("/accounts/add")
     cell = (MARKUP + "\nrefused: line 0").replace('"', '""')

@@ -74,6 +74,10 @@ class Visitor(Browser):
         except Failure as missed:
             raise Failure(f"{missed}; {self.address()} says: {self.text()[-600:]}") from None
 
+    def reads_at(self, path, text):
+        """Loads a page until it has this text."""
+        wait_until(lambda: self.open(path) or text in self.text(), f"{path} says {text}")
+
     def lacks(self, *texts):
         shown = self.text()
         equal([], [text for text in texts if text in shown], f"what {self.address()} must not say")
@@ -84,6 +88,15 @@ class Visitor(Browser):
         button = self._find(f"//main//*[{control}]") or self._find(f"//*[{control}]")
         true(button, f"{self.address()} has nothing that says {text}: {self.text()[-600:]}")
         self._leaving(lambda: self._send(f"/element/{button}/click", {}))
+
+    def confirm(self, text):
+        """Presses a button that asks first."""
+        self.press(text)
+        self.reads("Are you sure?")
+        self.press("Yes, do it")
+
+    def tick(self, *values):
+        self.run("document.querySelectorAll('[type=checkbox]').forEach(it => { it.checked = arguments[0].includes(it.value); })", values)
 
     def unfold(self, text):
         self._send(f"""/element/{self._find(f"//summary[normalize-space()='{text}']")}/click""", {})

@@ -272,7 +272,7 @@ class ConfigFileTest {
                         5,
                         "pt",
                         Duration.ZERO,
-                        Duration.ofDays(36525)),
+                        Duration.ofDays(36500)),
                 settings.http());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.culver.http.console.page.Pages;
 import io.culver.imap.ImapFrontend;
+import io.culver.perf.server.FreePort;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
@@ -37,6 +38,9 @@ class ConsoleIT {
     private static final int SKIPPED = 77;
     private static final long MINUTES_MAX = 10;
 
+    /** Another site than the console's. */
+    private final String issuer = "http://127.0.0.1:" + FreePort.next().getPort();
+
     private Path folder;
     private ServerSocket relay;
     private CulverServer server;
@@ -62,7 +66,19 @@ class ConsoleIT {
         settings.put("culver.imap.certificate", certificate.certificate().toString());
         settings.put("culver.imap.key", certificate.key().toString());
         settings.put("culver.http.enabled", true);
-        settings.put("culver.http.port", 0);
+        int port = FreePort.next().getPort();
+        settings.put("culver.http.port", port);
+        settings.put("culver.http.private-targets", "127.0.0.1, ::1");
+        settings.put("culver.lmtp.enabled", true);
+        settings.put("culver.lmtp.port", 0);
+        settings.put("culver.console.address", "https://localhost:" + port);
+        settings.put("culver.console.notice-from", 0);
+        settings.put("culver.console.client-id", "console");
+        settings.put(
+                "culver.console.client-secret-file",
+                Files.writeString(folder.resolve("secret"), Office.PASSWORD).toString());
+        settings.put("culver.oidc.issuer", issuer);
+        settings.put("culver.oidc.audience", "culver");
         settings.put("culver.lmtp.relay", "localhost:" + relay.getLocalPort());
         server = CulverServer.start(Settings.of(settings), clock);
         office = new Office(server, clock);
@@ -119,6 +135,7 @@ class ConsoleIT {
         variables.put("CONSOLE_KEY", certificate.key().toString());
         variables.put("CONSOLE_PORT", String.valueOf(server.http().orElseThrow().getPort()));
         variables.put("CONSOLE_PASSWORD", Office.PASSWORD);
+        variables.put("CONSOLE_ISSUER", issuer);
         variables.put("CONSOLE_AXE", axe.toString());
         variables.put("CONSOLE_PICTURES", pictures.toAbsolutePath().toString());
         variables.put(

@@ -5,25 +5,38 @@ import io.culver.model.DomainName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
+import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.ScriptText;
 import io.culver.node.access.AddAdministrator;
+import io.culver.node.access.MakeLoginLink;
 import io.culver.node.account.AddAccounts;
 import io.culver.node.account.ChangeAlias;
 import io.culver.node.account.ChangeQuota;
 import io.culver.node.account.QuotaAmount;
 import io.culver.node.account.SetPassword;
 import io.culver.node.account.Switch;
+import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.domain.AddDomain;
+import io.culver.node.listing.SetPerson;
 import io.culver.node.login.AddAppPassword;
+import io.culver.node.login.RenewRecoveryCodes;
 import io.culver.node.login.SetSecondFactor;
 import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.RightLetters;
 import io.culver.node.mailbox.ShareMailbox;
+import io.culver.node.sieve.ActivateScript;
+import io.culver.node.sieve.AddRule;
+import io.culver.node.sieve.PutScript;
+import io.culver.node.sieve.RemoveRule;
+import io.culver.node.sieve.Rule;
 import io.culver.proto.mailbox.v1.AccountMovesGrpc;
 import io.culver.proto.mailbox.v1.HoldAccountRequest;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.LmtpClient;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
@@ -32,6 +45,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The people of a small company, and what has happened to their mail within three hours. */
 final class Office {
@@ -70,7 +84,7 @@ final class Office {
         return secrets;
     }
 
-    void fill() {
+    void fill() throws IOException {
         addPeople();
         guess();
         String laptop = appPassword(ADA, "Laptop");
@@ -99,6 +113,10 @@ final class Office {
             run(client, "SELECT Trash", "MOVE 1:2 Projects");
         }
         addTroubles();
+        addLogins();
+        addTeam();
+        addIntruder();
+        discardOffer();
         addMarkup();
         clock.lag(Duration.ZERO);
     }
@@ -121,6 +139,8 @@ final class Office {
         // An operator cannot give such a name; LDAP and earlier versions can.
         var _ = server.node().orElseThrow().core().accounts().accounts().findOrAdd(MALLORY);
         var _ = operator.run(SetPassword.of(MALLORY, Secret.of(PASSWORD)));
+        Map.of(ADA, "Ada King", BOB, "Bob Miller", GRACE, "Grace Lee")
+                .forEach((name, person) -> operator.run(new SetPerson(name, person)));
         var _ = operator.run(new ChangeAlias(ADA, new LoginName("ada.king@example.org"), false));
         var _ =
                 operator.run(
@@ -171,6 +191,112 @@ final class Office {
                 AccountMovesGrpc.newBlockingStub(operator.channel())
                         .holdAccount(
                                 HoldAccountRequest.newBuilder().setLogin(MOVING.value()).build());
+    }
+
+    /** Olivia has no password. The link has expired when the browser gets it. */
+    private void addLogins() {
+        var _ =
+                server.node()
+                        .orElseThrow()
+                        .core()
+                        .accounts()
+                        .accounts()
+                        .findOrAdd(new LoginName("olivia@example.org"));
+        secrets.put(
+                "CONSOLE_OLD_LINK", TextForms.format(operator.run(new MakeLoginLink(BOB)).link()));
+        secrets.put(
+                "CONSOLE_PANEL",
+                TextForms.format(
+                        operator.run(
+                                        new AddAdministrator(
+                                                new LoginName("panel"),
+                                                List.of(),
+                                                false,
+                                                false,
+                                                Optional.empty(),
+                                                false,
+                                                List.of(Right.LINKS),
+                                                List.of()))
+                                .token()));
+    }
+
+    private LoginName addWithMail(String login, String folder) {
+        var name = new LoginName(login);
+        var _ = operator.run(AddAccounts.of(name, Secret.of(PASSWORD)));
+        try (ImapClient client = logIn(name, PASSWORD, "Desk Mail")) {
+            add(client, folder, "Request", 6);
+        }
+        return name;
+    }
+
+    private void shareInbox(LoginName owner, LoginName with) {
+        var _ =
+                operator.run(
+                        new ShareMailbox(
+                                owner,
+                                MailboxName.INBOX,
+                                new Grantee(with.value()),
+                                new RightLetters("lrswite"),
+                                Optional.empty()));
+    }
+
+    private void addTeam() {
+        shareInbox(
+                addWithMail("team@example.org", "INBOX"), addWithMail("tess@example.org", "Lists"));
+    }
+
+    /** Somebody has left each kind of access in Victor's account. */
+    private void addIntruder() {
+        LoginName victor = addWithMail("victor@example.org", "INBOX");
+        var script = new ScriptName("own");
+        shareInbox(victor, SAM);
+        var _ = appPassword(victor, "Stranger");
+        var _ =
+                operator.run(
+                        new PutScript(
+                                victor,
+                                script,
+                                new ScriptText("redirect \"spy@example.net\";"),
+                                Optional.empty()));
+        var _ = operator.run(new ActivateScript(victor, script, Optional.empty()));
+        var _ = addRule(victor, Optional.of("thief@example.net"));
+        var _ = operator.run(new SetSecondFactor(victor, Switch.ON, true));
+        secrets.put(
+                "CONSOLE_RECOVERY_CODES",
+                operator.run(new RenewRecoveryCodes(victor, Optional.empty())).codes().stream()
+                        .map(TextForms::format)
+                        .collect(Collectors.joining(" ")));
+    }
+
+    private String addRule(LoginName account, Optional<String> forward) {
+        return operator.run(
+                        new AddRule(
+                                account,
+                                Rule.Part.SUBJECT,
+                                Rule.Match.CONTAINS,
+                                "offer",
+                                Optional.empty(),
+                                false,
+                                false,
+                                forward.isEmpty(),
+                                forward,
+                                Optional.empty()))
+                .id();
+    }
+
+    private void discardOffer() throws IOException {
+        String rule = addRule(ADA, Optional.empty());
+        try (var mta = new LmtpClient(server.lmtp().orElseThrow().address())) {
+            mta.greet();
+            var _ =
+                    mta.deliver(
+                            ADA.value(),
+                            utf8(
+                                    "From: "
+                                            + SENDERS.get(1)
+                                            + "\r\nSubject: Spring offer\r\n\r\nText\r\n"));
+        }
+        var _ = operator.run(new RemoveRule(ADA, rule));
     }
 
     /** Markup wherever a user, a sender or a program can write. */

@@ -1,0 +1,165 @@
+package io.culver.perf.console;
+
+import io.culver.model.DomainName;
+import io.culver.model.LoginName;
+import io.culver.node.access.AddAdministrator;
+import io.culver.node.account.QuotaAmount;
+import io.culver.node.domain.AddDomain;
+import io.culver.perf.measure.BenchmarkMail;
+import io.culver.perf.report.KeptResults;
+import io.culver.perf.report.Machine;
+import io.culver.perf.report.Samples;
+import io.culver.perf.server.CulverBuild;
+import io.culver.perf.server.FreePort;
+import io.culver.perf.server.SiteProcess;
+import io.culver.perf.server.StoreSetting;
+import io.culver.perf.server.TestAccount;
+import io.culver.testkit.imap.ImapClient;
+import java.io.IOException;
+import java.net.CookieManager;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** {@code perf/console}: the first page of a long timeline, and of the table of a large domain. */
+public final class ConsoleProgram {
+    private static final String DOMAIN = "example.org";
+    private static final String ADA = "ada@" + DOMAIN;
+    private static final int MESSAGES = 100_000;
+    private static final int CHANGES = 20_000;
+    private static final int ACCOUNTS = 100_000;
+    private static final int ROUNDS = 9;
+
+    /** Changes of one device; each has another name, so that the timeline has many rows. */
+    private static final int OF_DEVICE = 40;
+
+    private final int port = FreePort.next().getPort();
+    private final StringBuilder text = new StringBuilder();
+
+    private ConsoleProgram() {}
+
+    /**
+     * Measures.
+     *
+     * @param arguments the root of the project, and an empty directory
+     */
+    public static void main(String[] arguments) throws Exception {
+        var program = new ConsoleProgram();
+        Path home = Path.of(arguments[0]);
+        Machine.setting("perf/console")
+                .forEach((key, value) ->
+                        program.text.append("- **%s**: %s\n".formatted(key, value)));
+        program.run(home, Path.of(arguments[1]));
+        KeptResults.of(home, "perf/console").finish(program.text.toString());
+    }
+
+    private void run(Path home, Path directory) throws IOException, InterruptedException {
+        try (var server =
+                        new SiteProcess(
+                                CulverBuild.of(home),
+                                directory,
+                                new StoreSetting.Embedded(),
+                                Map.of("culver.http.enabled", true, "culver.http.port", port));
+                var browser = HttpClient.newBuilder().cookieHandler(new CookieManager()).build()) {
+            server.addAccounts(List.of(ADA));
+            Path mbox = directory.resolve("mail.mbox");
+            var _ = new BenchmarkMail().writeMbox(mbox, MESSAGES);
+            server.importMbox(ADA, mbox);
+            change(server);
+            server.addAccounts(
+                    IntStream.range(1, ACCOUNTS)
+                            .mapToObj(it -> "user" + it + "@" + DOMAIN)
+                            .toList());
+            Optional<QuotaAmount> none = Optional.empty();
+            var domain = new DomainName(DOMAIN);
+            var _ =
+                    server.run(
+                            new AddDomain(domain, Optional.empty(), none, none, none, none, none));
+            var _ =
+                    server.run(
+                            AddAdministrator.of(
+                                    new LoginName(ADA),
+                                    List.of(domain),
+                                    false,
+                                    false,
+                                    Optional.empty()));
+            var _ =
+                    browser.send(
+                            request(
+                                            "/login?name="
+                                                    + ADA
+                                                    + "&password="
+                                                    + URLEncoder.encode(
+                                                            TestAccount.PASSWORD,
+                                                            StandardCharsets.UTF_8))
+                                    .POST(HttpRequest.BodyPublishers.noBody())
+                                    .build(),
+                            HttpResponse.BodyHandlers.discarding());
+            measure(browser, "/preferences", "Log out");
+            measure(browser, "/timeline", "Next page");
+            measure(browser, "/timeline?q=the", "Get mail back");
+            measure(browser, "/accounts", "100,000 accounts in all");
+            measure(browser, "/attention", "Check further accounts");
+        }
+    }
+
+    /** Each command is one entry of the log. The messages are spread over the whole mailbox. */
+    private static void change(SiteProcess server) {
+        for (int from = 0; from < CHANGES; from += OF_DEVICE) {
+            try (ImapClient device = server.logIn(ADA)) {
+                device.command("ID (\"name\" \"Device " + from + "\")").orThrow();
+                device.command("SELECT INBOX").orThrow();
+                for (int i = from; i < from + OF_DEVICE; i += 5) {
+                    int uid = 1 + i * 4;
+                    for (String it :
+                            List.of(
+                                    "STORE " + uid + " +FLAGS.SILENT (Later)",
+                                    "MOVE " + (uid + 1) + " Trash",
+                                    "MOVE " + (uid + 2) + " Archive",
+                                    "STORE " + (uid + 3) + " +FLAGS.SILENT (\\Deleted)",
+                                    "EXPUNGE " + (uid + 3))) {
+                        device.command("UID " + it).orThrow();
+                    }
+                }
+            }
+        }
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+                .header("Sec-Fetch-Site", "same-origin");
+    }
+
+    private void measure(HttpClient browser, String path, String expected)
+            throws IOException, InterruptedException {
+        double[] millis = new double[ROUNDS];
+        for (int i = 0; i < ROUNDS; i++) {
+            long begun = System.nanoTime();
+            HttpResponse<String> page =
+                    browser.send(request(path).build(), HttpResponse.BodyHandlers.ofString());
+            millis[i] = (System.nanoTime() - begun) / 1e6;
+            if (page.statusCode() != 200 || !page.body().contains(expected)) {
+                throw new IllegalStateException(
+                        path + " returns " + page.statusCode() + " " + page.body());
+            }
+        }
+        String line =
+                String.format(
+                        Locale.ROOT,
+                        "- `%s`: %.0f ms the first time; median %.0f ms\n",
+                        path,
+                        millis[0],
+                        Samples.of(millis).median());
+        System.out.print(line);
+        text.append(line);
+    }
+}
