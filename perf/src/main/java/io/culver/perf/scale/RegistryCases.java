@@ -135,7 +135,9 @@ final class RegistryCases {
                                                 Optional.empty(),
                                                 Optional.empty(),
                                                 "none",
-                                                false))));
+                                                false,
+                                                List.of(),
+                                                List.of()))));
     }
 
     /** The least of three calls, as the node's timers read too. */

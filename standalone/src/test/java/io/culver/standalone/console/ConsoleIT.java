@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.culver.http.console.page.Pages;
 import io.culver.imap.ImapFrontend;
-import io.culver.perf.server.FreePort;
 import io.culver.standalone.StoreKeys;
 import io.culver.standalone.config.Settings;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
+import io.culver.testkit.net.ReservedPort;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -39,7 +39,7 @@ class ConsoleIT {
     private static final long MINUTES_MAX = 10;
 
     /** Another site than the console's. */
-    private final String issuer = "http://127.0.0.1:" + FreePort.next().getPort();
+    private final String issuer = "http://127.0.0.1:" + ReservedPort.next();
 
     private Path folder;
     private ServerSocket relay;
@@ -66,7 +66,7 @@ class ConsoleIT {
         settings.put("culver.imap.certificate", certificate.certificate().toString());
         settings.put("culver.imap.key", certificate.key().toString());
         settings.put("culver.http.enabled", true);
-        int port = FreePort.next().getPort();
+        int port = ReservedPort.next();
         settings.put("culver.http.port", port);
         settings.put("culver.http.private-targets", "127.0.0.1, ::1");
         settings.put("culver.lmtp.enabled", true);

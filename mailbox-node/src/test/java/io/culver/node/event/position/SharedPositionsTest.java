@@ -65,7 +65,7 @@ class SharedPositionsTest {
                                 new Class<?>[] {SharedPositionRows.class},
                                 (_, method, arguments) -> {
                                     disturb();
-                                    writes += method.getName().equals("swap") ? 1 : 0;
+                                    writes += method.getName().startsWith("swap") ? 1 : 0;
                                     Object result = method.invoke(rows, arguments);
                                     disturb();
                                     return result;
