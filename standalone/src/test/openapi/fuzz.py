@@ -91,7 +91,7 @@ def main():
                 faults[operation.path, ""] = f"{operation.path}: the file allows no request"
 
     modes = schemathesis.GenerationMode
-    for codec, mode in (("ascii", modes.POSITIVE), ("utf-8", modes.POSITIVE), ("utf-8", modes.NEGATIVE))[: int(__import__("os").environ.get("N", 3))]:
+    for codec, mode in (("ascii", modes.POSITIVE), ("utf-8", modes.POSITIVE), ("utf-8", modes.NEGATIVE)):
         schema = schemathesis.openapi.from_dict(document)
         schema.config.generation.update(codec=codec, with_security_parameters=False)
         for operation in (it.ok() for it in schema.get_all_operations()):

@@ -97,6 +97,32 @@ class PastVersionsAndBucketsIT {
         assertMail(CulverProcess.startIn(checkout, "serve", earlier));
     }
 
+    /** It would commit without the standby's positions. */
+    @ParameterizedTest
+    @CsvSource({"embedded", "cassandra"})
+    void refusesAStoreWithAStandby(String store) throws IOException, InterruptedException {
+        String config =
+                configure(
+                        "culver.yml",
+                        store.equals("embedded") ? "" : cassandra(EarlierVersion.THIRD));
+        Path checkout = EarlierVersion.THIRD.checkout();
+        try (CulverProcess old = CulverProcess.startIn(checkout, "serve", config)) {
+            var _ = old.stop();
+        }
+        try (CulverProcess server =
+                CulverProcess.start("serve", config, "--site-port=" + CulverProcess.freePort())) {
+            assertEquals(0, Culver.run("site", "add", "north", "--data=" + folder.resolve("data")));
+            var _ = server.stop();
+        }
+        String refusal =
+                String.valueOf(
+                        assertThrows(
+                                        IllegalStateException.class,
+                                        () -> CulverProcess.startIn(checkout, "serve", config))
+                                .getMessage());
+        assertTrue(refusal.contains("newer"), refusal);
+    }
+
     private static String cassandra(EarlierVersion version) {
         InetSocketAddress node = CassandraNode.shared().contactPoint();
         return "  store: cassandra\n  cassandra: {contact-points: \"%s:%d\", keyspace: buckets_%s}\n"

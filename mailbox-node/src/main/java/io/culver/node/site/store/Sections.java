@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 public final class Sections {
     private static final Pattern SHIPPED =
             Pattern.compile(
-                    "access-...|administrator(-account|s-of .*)?|domain(s|-index|-quotas|( |-member |-names ).*)|groups(-of)? .*|journal-.*|people(-of)? .*|person-...|moved-...|receiver(s-of .*|-domains .*)?");
+                    "access-...|administrator(-account|s-of .*)?|domain(s|-index|-quotas|( |-audit |-brand |-member |-names ).*)|groups(-of)? .*|journal-.*|people(-of)? .*|person-...|moved-...|receiver(s-of .*|-domains .*)?");
 
     private Sections() {}
 
