@@ -16,7 +16,7 @@ SWITCHES = [
     "disable-quic",
     "disable-sync",
     "no-first-run",
-    "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost",
+    "host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1",
 ]
 
 

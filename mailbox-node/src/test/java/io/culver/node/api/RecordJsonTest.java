@@ -76,7 +76,7 @@ public class RecordJsonTest {
                     {"account":7,"newName":"b"}              | arguments.account: must be a string
                     {"account":"a","account":"b"}            | arguments.account: given twice
                     {"account":"a","newName":"b","keep":"y"} | arguments.keep: must be true or false
-                    {"account":"a","newName":"b","soon":1}   | arguments.soon: unknown to the running Culver
+                    {"account":"a","newName":"b","soon":1}   | arguments.soon: unknown; the running Culver takes account
                     {"account":"a","newName":"b"}{}          | arguments: must be a single object
                     {"account":"a"                           | arguments: not JSON
                     ["a"]                                    | arguments: must be an object

@@ -41,7 +41,10 @@ class ConfigFileTest {
                 xclient-from: x
                 reject-over-quota: true
                 relay: r
-              http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt}
+              http: {enabled: true, address: ha, port: 443, certificate: hc, key: hk, trusted-proxies: tp, calls-per-second: 5, private-targets: pt,
+                shortest-retention: 1d, longest-retention: 2d}
+              console: {address: ca, notice-from: 3, notice-language: de, administrators-need-second-factor: true, client-id: ci,
+                client-secret-file: cf, scope: cs}
               pop3: {enabled: true, port: 110, tls-port: 995, uidl-format: "%u", hide-keyword: h, mark-seen: true}
               names: {separator: ".", prefix: INBOX., utf8: false, other-users: user., shared: public, explicit-inbox: false}
               sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v}
@@ -271,9 +274,11 @@ class ConfigFileTest {
                         "tp",
                         5,
                         "pt",
-                        Duration.ZERO,
-                        Duration.ofDays(36500)),
+                        Duration.ofDays(1),
+                        Duration.ofDays(2)),
                 settings.http());
+        assertEquals(
+                new ConsoleSettings("ca", 3, "de", true, "ci", "cf", "cs"), settings.console());
         assertEquals(new Pop3Settings(true, 110, 995, "%u", "h", true), settings.pop3());
         assertEquals(new SieveSettings(true, 25), settings.sieve());
         assertEquals(

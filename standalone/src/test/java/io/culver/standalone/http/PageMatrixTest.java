@@ -72,6 +72,14 @@ class PageMatrixTest {
                             "M1"),
                     "");
         }
+        String other = aimedAtTheOtherDomain(path, domains);
+        assertClean(
+                other,
+                isRead ? person.get(other) : person.post(other),
+                "zebra-hook|zebra\\.example");
+    }
+
+    private static String aimedAtTheOtherDomain(String path, TwoDomains domains) {
         String other = path;
         for (String field :
                 List.of("account", "ticked", "user", "removed", "administrator", "alias")) {
@@ -83,35 +91,30 @@ class PageMatrixTest {
                         : path.startsWith("/groups")
                                 ? "herd@" + TwoDomains.OTHER
                                 : TwoDomains.DELETED;
-        other =
-                Link.to(
-                        other,
-                        "domain",
-                        TwoDomains.OTHER,
-                        "group",
-                        "herd@" + TwoDomains.OTHER,
-                        "name",
-                        name,
-                        "row",
-                        domains.row,
-                        "task",
-                        domains.otherTask,
-                        "confirmed",
-                        "yes",
-                        "what",
-                        "disable",
-                        "newName",
-                        "taken@" + TwoDomains.OWN,
-                        "storage",
-                        "1M",
-                        "mailbox",
-                        "INBOX",
-                        "kind-arrived",
-                        "on");
-        assertClean(
+        return Link.to(
                 other,
-                isRead ? person.get(other) : person.post(other),
-                "zebra-hook|zebra\\.example");
+                "domain",
+                TwoDomains.OTHER,
+                "group",
+                "herd@" + TwoDomains.OTHER,
+                "name",
+                name,
+                "row",
+                domains.row,
+                "task",
+                domains.otherTask,
+                "confirmed",
+                "yes",
+                "what",
+                "disable",
+                "newName",
+                "taken@" + TwoDomains.OWN,
+                "storage",
+                "1M",
+                "mailbox",
+                "INBOX",
+                "kind-arrived",
+                "on");
     }
 
     /**

@@ -135,16 +135,7 @@ class PanelApiTest {
         assertNotEquals(first, second);
 
         refusals.set(1);
-        add("a@e.example");
-        add("a@f.example");
-        as("account rename", "account", "a@e.example", "newName", "b@e.example");
-        for (String it : List.of("disable", "disable", "enable", "delete", "undelete")) {
-            as("account " + it, "account", "b@e.example");
-        }
-        as("account rename", "account", "b@e.example", "newName", "b@f.example");
-        as("account verify", "account", "b@f.example");
-        as("account rename", "account", "a@f.example", "newName", "c@e.example");
-        as("account verify", "account", "c@e.example");
+        changeAccounts();
 
         List<String> expected =
                 Stream.of(
@@ -172,6 +163,19 @@ class PanelApiTest {
         assertEquals(
                 0,
                 as("event directory", "name", "usual", "domain", "e.example").get("events").size());
+    }
+
+    private void changeAccounts() {
+        add("a@e.example");
+        add("a@f.example");
+        as("account rename", "account", "a@e.example", "newName", "b@e.example");
+        for (String it : List.of("disable", "disable", "enable", "delete", "undelete")) {
+            as("account " + it, "account", "b@e.example");
+        }
+        as("account rename", "account", "b@e.example", "newName", "b@f.example");
+        as("account verify", "account", "b@f.example");
+        as("account rename", "account", "a@f.example", "newName", "c@e.example");
+        as("account verify", "account", "c@e.example");
     }
 
     @Test

@@ -15,6 +15,7 @@ import io.culver.node.access.AccessTrail;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.Right;
 import io.culver.node.cluster.ClusterState;
+import io.culver.node.event.domain.EventKind;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
 import io.culver.node.past.TimelineRow;
@@ -50,6 +51,7 @@ class LanguageTest {
                     Map.entry("access", AccessTrail.Kind.class),
                     Map.entry("undelivered", Undelivered.Reason.class),
                     Map.entry("right", Right.class),
+                    Map.entry("receivers.kind", EventKind.class),
                     Map.entry("alarms", LoginAlarm.Kind.class),
                     Map.entry("app-passwords.access", AppPassword.Access.class),
                     Map.entry("by", ChangeAuthor.Kind.class),
@@ -110,6 +112,7 @@ class LanguageTest {
                         "account.mail.open",
                         "error.mail.open",
                         "history.reserve",
+                        "receivers.kind.lost",
                         "right.login",
                         "right.token"),
                 without);
