@@ -21,10 +21,18 @@ LEFT_OUT = r"import|account/(move|open)|receiver/(add|test)|site/(?!status).*|ev
 """They connect elsewhere, or wait."""
 
 BEYOND_SCHEMAS = [
-    # The value must be one that the server has returned, or must fit what is stored, or the time.
-    r"after: .*next in (a|the) page",
+    # The value must be one that the server has returned, or must fit what is stored.
+    r"after: (give|not) the value of next",
+    r"no such file",
+    r"does not have this alias",
+    r"the note needs a text",
+    r"since: the account was restored",
+    r"needs a standard quota for storage",
+    r"The code is wrong",
+    # A schema cannot compare values.
+    r"is in the past|must be (after from|later than since|in the years)|this UID is given twice",
     # The text has a grammar of its own.
-    r"script: ",
+    r"script: |Password hash: ",
 ]
 
 if sys.prefix != FOLDER:

@@ -18,7 +18,7 @@ final class Combinations {
 
     /**
      * By a pattern for the names of operations. In each combination, the arguments are given, or
-     * with {@code !} are not.
+     * with {@code !} are not. A pattern for the value can follow a tilde.
      */
     private static final Map<String, String> REFUSED =
             Map.ofEntries(
@@ -30,17 +30,20 @@ final class Combinations {
                     Map.entry(
                             "account password",
                             ONE_OR_FILE + ", account presentPassword !password"),
-                    Map.entry("account app-password add", "readOnly sendOnly, noSend sendOnly"),
+                    Map.entry(
+                            "account app-password add",
+                            "readOnly noSend, readOnly sendOnly, noSend sendOnly"),
                     Map.entry(
                             "account move",
                             ONE_OR_ALL + ", to cancel, token cancel, !to !cancel, !token !cancel"),
                     Map.entry(
                             "account names",
-                            "reset separator, prefix !separator, noUtf8 !separator"),
+                            "reset separator, prefix !separator, noUtf8 !separator, prefix~/$ !separator~/, prefix~[.]$ separator~/"),
                     Map.entry("account open", "accounts all, !accounts !all"),
                     Map.entry("account undo", "!sessions !credential !program !guest"),
                     Map.entry(
-                            "administrator add", "support content, rights support, rights content"),
+                            "administrator add",
+                            "support content, rights support, rights content, rights~system domains"),
                     Map.entry("dialogue (start|stop)", "account address, !account !address"),
                     Map.entry(
                             "filter add",
@@ -79,13 +82,27 @@ final class Combinations {
         if (name.startsWith("!")) {
             return Json.object("not", condition(type, name.substring(1)));
         }
+        String[] parts = name.split("~", 2);
+
         Field field =
                 type.arguments().stream()
-                        .filter(it -> it.name().equals(name))
+                        .filter(it -> it.name().equals(parts[0]))
                         .findAny()
                         .orElseThrow();
-        Map<String, Object> given = Json.object("required", List.of(name));
-        if (field.isList() || field.type() == boolean.class) {
+        Map<String, Object> given = Json.object("required", List.of(field.name()));
+        if (parts.length == 2) {
+            Map<String, Object> matching = Json.object("pattern", parts[1]);
+            // OpenAPI 3.0 lacks "contains".
+            given.put(
+                    "properties",
+                    Json.object(
+                            field.name(),
+                            field.isList()
+                                    ? Json.object(
+                                            "not",
+                                            Json.object("items", Json.object("not", matching)))
+                                    : matching));
+        } else if (field.isList() || field.type() == boolean.class) {
             given.put(
                     "properties",
                     Json.object(

@@ -54,6 +54,10 @@ public final class TextForms {
                     Map.entry(Secret.class, Secret::of),
                     Map.entry(String.class, text -> text));
 
+    /** RFC 3339 §5.6 allows offsets beyond Java's 18 hours. */
+    private static final Pattern FAR_OFFSET =
+            Pattern.compile("(.*)([+-])(1[89]|2[0-3]):([0-5][0-9])");
+
     private TextForms() {}
 
     public static boolean has(Class<?> type) {
@@ -95,6 +99,10 @@ public final class TextForms {
 
     /** In whole milliseconds, as all stored times. */
     private static Instant time(String text) {
+        Matcher far = FAR_OFFSET.matcher(text);
+        if (far.matches()) {
+            return time(far.group(1) + "Z").minus(Duration.parse(far.replaceFirst("$2PT$3H$4M")));
+        }
         try {
             return Instant.ofEpochMilli(TIME.parse(text, Instant::from).toEpochMilli());
         } catch (DateTimeParseException | ArithmeticException e) {
