@@ -34,6 +34,15 @@ public class RecordJsonTest {
 
     public record Texts(GroupName group, EmailId id, Network network) {}
 
+    /** RFC 3339 §5.6 */
+    @ParameterizedTest
+    @CsvSource({"1970-01-01T23:59:00+23:59", "1969-12-31T05:30:00-18:30"})
+    void readsEveryOffset(String time) {
+        assertEquals(
+                Optional.of(Instant.EPOCH),
+                RecordJson.readResult(Whole.class, "{\"time\":\"" + time + "\"}").time());
+    }
+
     @Test
     void readsWhatItWrites() {
         var parts = List.of(new Part(0, Optional.of(Month.MAY)), new Part(2, Optional.empty()));

@@ -32,6 +32,9 @@ record SiteCosts(Sites sites) {
     private static final Duration ROUND = Duration.ofSeconds(10);
     private static final int ROUNDS = 3;
 
+    /** On two cores, a standby takes minutes to copy this many accounts from Cassandra. */
+    private static final int ADDED_AT_ONCE = 5_000;
+
     /** The age of the time of completeness, ten times a second. */
     String lag() throws IOException, InterruptedException {
         List<String> accounts = Sites.names(0, 1_000);
@@ -129,7 +132,10 @@ record SiteCosts(Sites sites) {
             var _ = standby.run(new PauseSite());
             found.add("a delivery with a standby that is away: " + ofDeliveries(primary, proxy));
             var _ = standby.run(new ResumeSite());
-            primary.addAccounts(Sites.names(1_000, most));
+            for (int from = 1_000; from < most; from += ADDED_AT_ONCE) {
+                primary.addAccounts(Sites.names(from, Math.min(most, from + ADDED_AT_ONCE)));
+                primary.awaitComplete();
+            }
             found.add("an idle pass with " + most + " accounts: " + ofPasses(primary, proxy));
         }
         return String.join("; ", found);

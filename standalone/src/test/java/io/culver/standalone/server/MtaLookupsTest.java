@@ -7,13 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.lmtp.limits.QuestionLimits;
 import io.culver.model.LoginName;
+import io.culver.model.Undelivered;
+import io.culver.node.past.ListUndelivered;
 import io.culver.standalone.Culver;
+import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -138,6 +142,16 @@ class MtaLookupsTest {
         assertEquals(UNDECIDED, postfix.policy("ada@example.org", "1000"));
         assertEquals(UNDECIDED, postfix.policy("ada@example.org", "many"));
         assertEquals(FULL, postfix.policy("ada+lists@example.org", "1001"));
+        try (AdministrationClient client = AdministrationClient.open(data)) {
+            var noted =
+                    client.run(
+                            new ListUndelivered(
+                                    new LoginName("ada"),
+                                    Optional.empty(),
+                                    Optional.empty(),
+                                    Optional.empty()));
+            assertEquals(Undelivered.Reason.OVER_QUOTA, noted.messages().getFirst().reason());
+        }
 
         try (var lmtp = new LmtpClient(server.lmtp().orElseThrow().address())) {
             lmtp.greet();

@@ -45,9 +45,7 @@ public record Sentences(Words words) {
         return step.address().map(it -> words.say("by.address", by, it)).orElse(by);
     }
 
-    /**
-     * @param name absent for the operator
-     */
+    /** Names an administrator, or without a name the operator. */
     public Content administrator(Optional<LoginName> name) {
         return name.map(it ->
                         it.equals(Access.HIDDEN)

@@ -23,16 +23,23 @@ import java.util.Optional;
 public final class Burst {
     /** What happened. */
     public enum Kind {
-        DELETED,
+        DELETED('a'),
         /** By MOVE, or by COPY and EXPUNGE. */
-        MOVED,
+        MOVED('b'),
         /** They have \Deleted, and are not expunged yet. */
-        MARKED,
-        FLAGGED,
+        MARKED('c'),
+        FLAGGED('d'),
         /** Deleted messages were brought back. */
-        RESTORED,
-        MAILBOX_DELETED,
-        MAILBOX_RENAMED
+        RESTORED('e'),
+        MAILBOX_DELETED('f'),
+        MAILBOX_RENAMED('g');
+
+        /** In the ids of rows, which notices link to. */
+        private final char letter;
+
+        Kind(char letter) {
+            this.letter = letter;
+        }
     }
 
     /** Changes with the same key can be one burst. */
@@ -43,9 +50,7 @@ public final class Burst {
             Optional<MailboxId> target,
             Optional<FlagChange> flags) {
         String part() {
-            return ""
-                    + (char) ('a' + kind.ordinal())
-                    + target.map(it -> String.valueOf(it.value())).orElse("");
+            return kind.letter + target.map(it -> String.valueOf(it.value())).orElse("");
         }
     }
 

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.BiConsumer;
 
 /**
@@ -32,9 +33,9 @@ final class HalfMoves {
         }
     }
 
-    private final Map<MailboxId, LinkedHashMap<Route, Copies>> bySource = new HashMap<>();
+    private final Map<MailboxId, SequencedMap<Route, Copies>> bySource = new HashMap<>();
 
-    private LinkedHashMap<Route, Copies> from(MailboxState source) {
+    private SequencedMap<Route, Copies> from(MailboxState source) {
         return bySource.computeIfAbsent(source.id(), _ -> new LinkedHashMap<>());
     }
 
