@@ -57,6 +57,18 @@ final class ContentColumns {
         return uids.length;
     }
 
+    ContentColumns only(RemainingRows rest) {
+        return new ContentColumns(
+                rest.of(uids, int[]::new),
+                rest.of(emails, long[]::new),
+                rest.of(sizes, long[]::new),
+                rest.of(seconds, long[]::new),
+                rest.of(zoneMinutes, short[]::new),
+                rest.of(sentDays, int[]::new),
+                rest.of(saved, long[]::new),
+                rest.of(threads, long[]::new));
+    }
+
     long uid(int row) {
         return Integer.toUnsignedLong(uids[row]);
     }

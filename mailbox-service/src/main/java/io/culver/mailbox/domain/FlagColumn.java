@@ -61,13 +61,41 @@ public final class FlagColumn {
 
     /** With the change applied to these rows. Sets that are no longer used are dropped. */
     FlagColumn with(BitSet rows, UnaryOperator<Flags> change) {
-        Builder changed = new Builder(indexes.length);
-        Flags[] after = new Flags[sets.size()];
-        Arrays.setAll(after, i -> change.apply(sets.get(i)));
+        List<Flags> both = new ArrayList<>(sets);
+        sets.forEach(it -> both.add(change.apply(it)));
+        short[] changed = indexes.clone();
+        rows.stream().forEach(row -> changed[row] = (short) (changed[row] + sets.size()));
+        return renumbered(both, changed);
+    }
+
+    FlagColumn only(RemainingRows rest) {
+        return renumbered(sets, rest.of(indexes, short[]::new));
+    }
+
+    /** Keeps each used set once, in the order of first use. Overwrites the indexes. */
+    private static FlagColumn renumbered(List<Flags> sets, short[] indexes) {
+        var used = new Builder(0);
+        short[] positions = new short[sets.size()];
+        Arrays.fill(positions, (short) -1);
         for (int row = 0; row < indexes.length; row++) {
-            changed.add(rows.get(row) ? after[indexes[row]] : get(row));
+            short index = indexes[row];
+            if (positions[index] < 0) {
+                positions[index] = used.positions.computeIfAbsent(sets.get(index), used::enter);
+            }
+            indexes[row] = positions[index];
         }
-        return changed.build();
+        return new FlagColumn(List.copyOf(used.sets), indexes);
+    }
+
+    /** The number of rows whose flags pass the test. */
+    int count(Predicate<Flags> test) {
+        int[] passes = new int[sets.size()];
+        Arrays.setAll(passes, it -> test.test(sets.get(it)) ? 1 : 0);
+        int count = 0;
+        for (short index : indexes) {
+            count += passes[index];
+        }
+        return count;
     }
 
     static final class Builder {

@@ -38,11 +38,23 @@ public final class Messages {
 
     private Messages(List<Segment> segments) {
         this.segments = segments;
-        this.count = segments.stream().mapToLong(Segment::count).sum();
-        this.unseen = segments.stream().mapToLong(Segment::unseen).sum();
-        this.deleted = segments.stream().mapToLong(Segment::deleted).sum();
-        this.octets = segments.stream().mapToLong(Segment::octets).sum();
-        this.deletedOctets = segments.stream().mapToLong(Segment::deletedOctets).sum();
+        long count = 0;
+        long unseen = 0;
+        long deleted = 0;
+        long octets = 0;
+        long deletedOctets = 0;
+        for (Segment it : segments) {
+            count += it.count();
+            unseen += it.unseen();
+            deleted += it.deleted();
+            octets += it.octets();
+            deletedOctets += it.deletedOctets();
+        }
+        this.count = count;
+        this.unseen = unseen;
+        this.deleted = deleted;
+        this.octets = octets;
+        this.deletedOctets = deletedOctets;
     }
 
     /**
@@ -177,7 +189,11 @@ public final class Messages {
     public List<SelectedRows> select(UidSet uids, ModSeq since) {
         List<SelectedRows> selected = new ArrayList<>();
         List<UidSet.Range> ranges = uids.ranges();
-        for (int i = 0; i < segments.size(); i++) {
+        if (ranges.isEmpty()) {
+            return selected;
+        }
+        int last = positionOf(ranges.getLast().last());
+        for (int i = Math.max(0, positionOf(ranges.getFirst().first())); i <= last; i++) {
             if (!segments.get(i).maxModSeq().isAfter(since)) {
                 continue;
             }
@@ -188,6 +204,21 @@ public final class Messages {
             }
         }
         return selected;
+    }
+
+    /** The index of the last segment that begins at or before this UID, or -1. */
+    private int positionOf(Uid uid) {
+        int low = 0;
+        int high = segments.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (segments.get(middle).contents().uid(0) <= uid.value()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low - 1;
     }
 
     static UidSet uidsOf(List<SelectedRows> selected) {

@@ -42,12 +42,20 @@ public final class Segment {
         this.contents = contents;
         this.flags = flags;
         this.modSeqs = modSeqs;
-        this.maxModSeq = Arrays.stream(modSeqs).max().orElse(0);
+        long highest = 0;
+        for (long it : modSeqs) {
+            highest = Math.max(highest, it);
+        }
+        this.maxModSeq = highest;
         this.maxExpungeModSeq = maxExpungeModSeq;
-        this.unseen = flags.rowsWhere(Messages::isUnseen).cardinality();
+        this.unseen = flags.count(Messages::isUnseen);
         BitSet deletedRows = flags.rowsWhere(it -> it.contains(Flag.DELETED));
         this.deleted = deletedRows.cardinality();
-        this.octets = Arrays.stream(contents.sizes).sum();
+        long sum = 0;
+        for (long it : contents.sizes) {
+            sum += it;
+        }
+        this.octets = sum;
         this.deletedOctets = octets(deletedRows);
     }
 
@@ -298,12 +306,12 @@ public final class Segment {
     }
 
     Segment without(BitSet rows, ModSeq seq) {
-        SegmentBuilder rest = new SegmentBuilder();
-        rest.expungedAt(Math.max(maxExpungeModSeq, seq.value()));
-        for (int row = rows.nextClearBit(0); row < count(); row = rows.nextClearBit(row + 1)) {
-            rest.add(this, row);
-        }
-        return rest.build();
+        var rest = new RemainingRows(rows, count());
+        return new Segment(
+                contents.only(rest),
+                flags.only(rest),
+                rest.of(modSeqs, long[]::new),
+                Math.max(maxExpungeModSeq, seq.value()));
     }
 
     /** Joins this segment and the next one of the mailbox. */
