@@ -173,7 +173,7 @@ class DomainsTest {
         assertHas(
                 "not a limit: 5G",
                 Commands.output(2, words("domain add wrong.example --max-accounts 5G")));
-        Commands.refuses("arguments.text", "account", "find", "ada king", "--data=" + data);
+        Commands.refuses("arguments.text", "account", "find", "ada\tking", "--data=" + data);
         assertFalse(run("domain list").toString().contains("wrong"));
     }
 

@@ -177,7 +177,9 @@ class OwnAccountTest {
         var confirm = new ConfirmSecondFactor(ada, seed, code(seed, 0), PASSWORD);
         user.run(confirm);
         user.run(confirm);
-        assertEquals("{\"required\":true,\"codes\":true}", support.json(new ShowSecondFactor(ada)));
+        assertEquals(
+                "{\"required\":true,\"codes\":true,\"recoveryCodes\":0}",
+                support.json(new ShowSecondFactor(ada)));
         assertFalse(logsIn(ada, Commands.PASSWORD));
         user.refused(MailError.INVALID, new RemoveSecondFactor(ada, Optional.empty()));
         user.run(
