@@ -11,6 +11,7 @@ import io.culver.proto.log.LogFacts;
 import io.culver.search.extract.DocumentReader;
 import io.culver.search.index.AccountIndex;
 import io.culver.search.index.Cancellation;
+import io.culver.search.index.CancelledException;
 import io.culver.search.index.OpenIndexes;
 import io.culver.search.index.RecentMail;
 import io.culver.search.index.SkippedDocuments;
@@ -75,18 +76,34 @@ public final class RecentReader implements AutoCloseable {
      * Waits until the account's index and its recent messages together contain a change.
      *
      * @return false if they will not: there is no index, or it lacks too much
-     * @throws io.culver.search.index.CancelledException if the caller cancels first
+     * @throws CancelledException if the caller cancels first
      * @throws MailException UNAVAILABLE from the feed, or while stopping
      */
     public boolean awaitRead(ModSeq seq, AccountId account, Cancellation caller) {
         // A run in progress may have read the log before the change; the next one cannot.
         for (int run = 0; run < 2; run++) {
-            Optional<ModSeq> reached = caller.await(running.computeIfAbsent(account, this::submit));
+            Optional<ModSeq> reached = awaitRun(account, caller);
             if (reached.isEmpty() || !seq.isAfter(reached.get())) {
                 return reached.isPresent();
             }
         }
         return false;
+    }
+
+    /** A caller that leaves cannot start the indexing that the run may find necessary. */
+    private Optional<ModSeq> awaitRun(AccountId account, Cancellation caller) {
+        CompletableFuture<Optional<ModSeq>> run = running.computeIfAbsent(account, this::submit);
+        try {
+            return caller.await(run);
+        } catch (CancelledException left) {
+            var _ =
+                    run.thenAccept(reached -> {
+                        if (reached.isEmpty()) {
+                            var _ = follower.start(account);
+                        }
+                    });
+            throw left;
+        }
     }
 
     private CompletableFuture<Optional<ModSeq>> submit(AccountId account) {

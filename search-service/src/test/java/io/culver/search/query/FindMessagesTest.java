@@ -1,5 +1,6 @@
 package io.culver.search.query;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -116,6 +117,22 @@ class FindMessagesTest {
         FindMessages.Found found = messages.find(ACCOUNT, TEA, seq, caller, indexWait);
         assertEquals(ModSeq.ZERO, found.indexedSeq());
         assertTrue(found.emails().getFirst().isEmpty());
+    }
+
+    @Test
+    void indexesAfterASearchHasStoppedWaiting() {
+        ModSeq first = feed.append(ACCOUNT, "Subject: tea\r\n\r\n");
+        assertEquals(first, messages.find(ACCOUNT, TEA, first, caller, caller).indexedSeq());
+        ModSeq second = feed.append(ACCOUNT, "Subject: green tea\r\n\r\n");
+        feed.trim(ACCOUNT);
+        var indexWait = new Cancellation();
+        feed.setWhenStuck(indexWait::cancel);
+        feed.setStuck(true);
+        assertEquals(first, messages.find(ACCOUNT, TEA, second, caller, indexWait).indexedSeq());
+
+        feed.setStuck(false);
+
+        eventually(() -> follower.messages() == 2);
     }
 
     @Test
