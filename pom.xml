@@ -34,6 +34,7 @@
     <module>transfer</module>
     <module>mailbox-node</module>
     <module>frontend-http</module>
+    <module>frontend-jmap</module>
     <module>standalone</module>
     <module>perf</module>
     <module>faults</module>
@@ -157,6 +158,11 @@
       <dependency>
         <groupId>io.culver</groupId>
         <artifactId>culver-frontend-imap</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.culver</groupId>
+        <artifactId>culver-frontend-jmap</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

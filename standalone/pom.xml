@@ -76,6 +76,10 @@
     </dependency>
     <dependency>
       <groupId>io.culver</groupId>
+      <artifactId>culver-frontend-jmap</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.culver</groupId>
       <artifactId>culver-frontend-lmtp</artifactId>
     </dependency>
     <dependency>

@@ -12,6 +12,9 @@ culver:
     enabled: true
     port: 110
     tls-port: 995
+  jmap:
+    enabled: false
+    port: 443
   # The HTTP API and the console, with the certificate above. Tokens: culver administrator add NAME
   http:
     enabled: false

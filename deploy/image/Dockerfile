@@ -21,6 +21,6 @@ ENV PATH=/opt/culver/bin:/usr/local/bin:/usr/bin:/bin LC_ALL=C.UTF-8 HOME=/var/l
 WORKDIR /var/lib/culver
 VOLUME /var/lib/culver
 USER 10001:10001
-EXPOSE 1143 1993 1110 1995 1024 1443 7143 7144 8143
+EXPOSE 1143 1993 1110 1995 1024 1443 1444 7143 7144 8143
 ENTRYPOINT ["culver"]
 CMD ["serve"]

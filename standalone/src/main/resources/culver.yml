@@ -99,6 +99,17 @@ culver:
     # `culver.oidc.user-claim` and `culver.oidc.groups-claim`.
     scope: email
 
+  jmap:
+    # Whether front ends serve JMAP. They listen on the address of IMAP, and take the same certificates and logins.
+    enabled: false
+    # One port for TLS and, from loopback only, for plain HTTP. 0 picks a free port.
+    port: 1444
+    # The address at which clients reach that port, such as `https://jmap.example.org`. If empty, each request's
+    # header Host names it.
+    url: ""
+    # Networks of reverse proxies, as in `culver.http.trusted-proxies`.
+    trusted-proxies: ""
+
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,
     # logins and limits.

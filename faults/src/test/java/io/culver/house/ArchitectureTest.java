@@ -44,6 +44,7 @@ class ArchitectureTest {
                         "transfer",
                         "node",
                         "http",
+                        "jmap",
                         "standalone",
                         "testkit",
                         "perf",
@@ -101,6 +102,22 @@ class ArchitectureTest {
                         .should()
                         .dependOnClassesThat()
                         .resideInAnyPackage("io.culver.imap..", "io.culver.mailbox.."));
+    }
+
+    /** So it reaches mail only with the grant of a login. */
+    @Test
+    void jmapKnowsNoMailboxNode() {
+        check(
+                noClasses()
+                        .that()
+                        .resideInAPackage("io.culver.jmap..")
+                        .should()
+                        .dependOnClassesThat()
+                        .resideInAnyPackage(
+                                "io.culver.mailbox..",
+                                "io.culver.node..",
+                                "io.culver.accounts..",
+                                "io.culver.search.."));
     }
 
     @Test

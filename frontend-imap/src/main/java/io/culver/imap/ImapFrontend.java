@@ -2,6 +2,7 @@ package io.culver.imap;
 
 import io.culver.imap.admission.AdmissionControl;
 import io.culver.imap.admission.OwnThrottle;
+import io.culver.imap.base.HttpLogins;
 import io.culver.imap.base.ManageSieveLogin;
 import io.culver.imap.base.Pop3Login;
 import io.culver.imap.grpc.GrpcMailStore;
@@ -42,6 +43,7 @@ public final class ImapFrontend implements AutoCloseable {
     private final GrpcMailStore store;
     private final RuleStreams ruleStreams;
     private final ImapServer server;
+    private final HttpLogins httpLogins;
     private final Function<ScriptLanguage, SessionContext> scriptSessions;
     private final Function<Pop3Config, SessionContext> pop3Sessions;
     private final Optional<InetSocketAddress> address;
@@ -87,6 +89,7 @@ public final class ImapFrontend implements AutoCloseable {
                         sessions.with(
                                 Grammar.of(Extensions.forScripts(language, login, config, store)),
                                 sessions.timer());
+        httpLogins = new HttpLogins(config.login(), store, admission, hits, meters, Backoff::park);
         var pop3Login = new Pop3Login(config.login(), store, admission, hits, meters);
         pop3Sessions =
                 pop3 ->
@@ -142,6 +145,11 @@ public final class ImapFrontend implements AutoCloseable {
     public InetSocketAddress servePop3(
             InetSocketAddress address, boolean isImplicitTls, Pop3Config config) {
         return server.listen(address, isImplicitTls, pop3Sessions.apply(config));
+    }
+
+    /** Logs in the users of JMAP, until {@link #close}. */
+    public HttpLogins httpLogins() {
+        return httpLogins;
     }
 
     /** The address for IMAP with STARTTLS, if that is enabled. */

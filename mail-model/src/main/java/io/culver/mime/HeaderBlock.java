@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -44,6 +45,37 @@ public record HeaderBlock(List<HeaderField> fields) {
                     }
                     return false;
                 });
+    }
+
+    /** Passes on each field's name, and all that follows its colon up to its last line end. */
+    public static void forEachAsWritten(byte[] header, BiConsumer<String, RawText> each) {
+        var _ =
+                read(
+                        header,
+                        (start, end) -> {
+                            field(header, start, end)
+                                    .ifPresent(it -> {
+                                        int from = OctetScan.find(header, start, end, ':') + 1;
+                                        int to =
+                                                header[end - 1] != '\n'
+                                                        ? end
+                                                        : header[end - 2] == '\r'
+                                                                ? end - 2
+                                                                : end - 1;
+                                        each.accept(
+                                                it.name(),
+                                                new RawText(
+                                                        new String(
+                                                                header,
+                                                                from,
+                                                                Math.min(
+                                                                        to - from,
+                                                                        MimeLimits
+                                                                                .FIELD_OCTETS_MAX),
+                                                                StandardCharsets.ISO_8859_1)));
+                                    });
+                            return false;
+                        });
     }
 
     /** Decides by its lines whether a field is parsed. */

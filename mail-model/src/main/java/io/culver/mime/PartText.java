@@ -33,13 +33,14 @@ public final class PartText {
         if (encoding.isEmpty()) {
             return Optional.empty();
         }
-        InputStream octets = encoding.get().decode(body);
+        return Optional.of(ofDecoded(fields, encoding.get().decode(body)));
+    }
+
+    /** The same for octets whose transfer encoding is removed. */
+    public static Reader ofDecoded(BodyFields fields, InputStream octets) throws IOException {
         String charset = fields.parameter("charset").map(RawText::octets).orElse("");
         boolean isMarkup = fields.is("text", "html") || fields.is("text", "xml");
-        return Optional.of(
-                isMarkup
-                        ? MarkupCharset.reader(octets, charset)
-                        : Charsets.reader(octets, charset));
+        return isMarkup ? MarkupCharset.reader(octets, charset) : Charsets.reader(octets, charset);
     }
 
     /** Returns the text of a part; of HTML also the targets of its links. */

@@ -10,6 +10,7 @@ import io.culver.mailbox.contents.FetchRows;
 import io.culver.mailbox.contents.ReadContents;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.grpc.ChangesGrpcService;
+import io.culver.mailbox.grpc.EmailsGrpcService;
 import io.culver.mailbox.grpc.FiltersGrpcService;
 import io.culver.mailbox.grpc.IndexesGrpcService;
 import io.culver.mailbox.grpc.MailboxesGrpcService;
@@ -20,6 +21,7 @@ import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.OrderMessages;
+import io.culver.mailbox.search.QueryEmails;
 import io.culver.mailbox.search.SearchMessages;
 import io.culver.mailbox.search.SortKeys;
 import io.culver.mailbox.search.TextAnswers;
@@ -39,6 +41,7 @@ import io.grpc.BindableService;
 import io.grpc.Context;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.stream.Stream;
 
 /**
  * The objects of the core for mailboxes and messages.
@@ -105,18 +108,19 @@ public record MailParts(
             CoreHooks hooks) {
         ExecutorService threads = node.threads().calls();
         var shared = new SharedListing(owners, node.peers()::belongsElsewhere, threads);
-        return List.of(
-                new MailboxesGrpcService(owners, identifiers, shared),
-                new FiltersGrpcService(owners, hooks::undelivered, node.clock()),
-                new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
-                new QuotasGrpcService(owners),
-                new MessagesGrpcService(owners, groups, messages(node, config), node.streaming()),
-                new ChangesGrpcService(owners, groups, watches, threads),
-                new IndexesGrpcService(indexCopies, node.streaming()));
+        List<BindableService> others =
+                List.of(
+                        new MailboxesGrpcService(owners, identifiers, shared),
+                        new FiltersGrpcService(owners, hooks::undelivered, node.clock()),
+                        new MaildropsGrpcService(owners, groups, uidls, node.streaming()),
+                        new QuotasGrpcService(owners),
+                        new ChangesGrpcService(owners, groups, watches, threads),
+                        new IndexesGrpcService(indexCopies, node.streaming()));
+        return Stream.concat(others.stream(), messages(node, config, groups)).toList();
     }
 
-    private MessagesGrpcService.UseCases messages(
-            NodeEnvironment node, MailboxServiceConfig config) {
+    private Stream<BindableService> messages(
+            NodeEnvironment node, MailboxServiceConfig config, Groups groups) {
         ExecutorService threads = node.threads().calls();
         var describe = new DescribeContents(store.messages(), threads, damages);
         var scan =
@@ -126,16 +130,25 @@ public record MailParts(
                         config.scannedMessages(),
                         node.clock(),
                         () -> Context.current().isCancelled());
-        var search = new SearchMessages(owners, new TextAnswers(owners, textSearch, scan));
+        var texts = new TextAnswers(owners, textSearch, scan);
+        var search = new SearchMessages(owners, texts);
         var sortHeap = new DataSize(config.accountHeap().octets() / 2);
         var sortKeys = new SortKeys(describe, store, sortHeap, threads);
-        return new MessagesGrpcService.UseCases(
-                appends,
-                new ActiveFilter(owners, globalScripts, node.clock()),
-                new FetchRows(owners),
-                describe,
-                new ReadContents(store, threads, damages),
-                search,
-                new OrderMessages(search, sortKeys));
+        var messages =
+                new MessagesGrpcService.UseCases(
+                        appends,
+                        new ActiveFilter(owners, globalScripts, node.clock()),
+                        new FetchRows(owners),
+                        describe,
+                        new ReadContents(store, threads, damages),
+                        search,
+                        new OrderMessages(search, sortKeys));
+        return Stream.of(
+                new MessagesGrpcService(owners, groups, messages, node.streaming()),
+                new EmailsGrpcService(
+                        owners,
+                        groups,
+                        new QueryEmails(texts, sortKeys, describe, messages.order()),
+                        node.streaming()));
     }
 }

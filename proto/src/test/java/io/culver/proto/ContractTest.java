@@ -10,6 +10,7 @@ import io.culver.proto.mailbox.v1.AddToGroupRequest;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
 import io.culver.proto.mailbox.v1.BeginAttemptRequest;
+import io.culver.proto.mailbox.v1.EmailStateRequest;
 import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.FollowRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
@@ -76,6 +77,7 @@ class ContractTest {
                     FollowRequest.getDescriptor().getFile(),
                     SiteKey.getDescriptor().getFile(),
                     UidlsRequest.getDescriptor().getFile(),
+                    EmailStateRequest.getDescriptor().getFile(),
                     HasRoomRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),

@@ -40,6 +40,7 @@ public final class DemoPorts {
                         "--auth-port",
                         "--lookup-port",
                         "--sieve-port",
+                        "--jmap-port",
                         "--http-port")) {
             String address =
                     option.matches("--(lmtp|auth|lookup)-port")

@@ -49,8 +49,7 @@ final class LoginLog {
      * @param reason why the attempt failed; empty if it succeeded
      */
     void ended(Session session, String mechanism, String user, Result result, String reason) {
-        String tag = result.name().toLowerCase(Locale.ROOT);
-        meters.counter("imap_logins_total", "mechanism", mechanism, "result", tag).increment();
+        count(mechanism, result);
         AuditLine line = line(session, "login", result == Result.OK).reason(reason);
         String name = user;
         if (session.state() instanceof State.LoggedIn login) {
@@ -58,6 +57,23 @@ final class LoginLog {
             name = user.isEmpty() ? login.account().identity().user().value() : user;
         }
         line.with("mechanism", mechanism).with("user.name", name).log(result.message);
+    }
+
+    /** The same for a client of HTTP. */
+    void ended(
+            HttpLogins.Client client, String mechanism, String user, Result result, String reason) {
+        count(mechanism, result);
+        new AuditLine(client.address())
+                .event(CATEGORY, "login", result == Result.OK)
+                .reason(reason)
+                .with("mechanism", mechanism)
+                .with("user.name", user)
+                .log(result.message);
+    }
+
+    private void count(String mechanism, Result result) {
+        String tag = result.name().toLowerCase(Locale.ROOT);
+        meters.counter("imap_logins_total", "mechanism", mechanism, "result", tag).increment();
     }
 
     /** Records the end of an authenticated session. */

@@ -84,6 +84,22 @@ final class Logins {
         return attempt.logged(() -> attempt.begin(out), out);
     }
 
+    /** The request of a claim, which counts if it is a wrong guess. */
+    static LoginRequest throttled(Claim claim, LoginClient client, AdmissionControl admission) {
+        Optional<LoginAttempt> attempt =
+                claim.guessable()
+                        .flatMap(it -> admission.attempt(client.address(), claim.user(), it));
+        if (attempt.isEmpty()) {
+            return claim.toRequest(client);
+        }
+        try {
+            return claim.toRequest(client).throttledAs(attempt.get());
+        } catch (MailException invalid) { // such as an empty password, which counts, too
+            Credential wrong = Credential.wrong(String.valueOf(invalid.getMessage()));
+            return new LoginRequest(wrong, Optional.empty(), client, attempt);
+        }
+    }
+
     /** One attempt, which may have to wait because of earlier failures. It ends exactly once. */
     private final class Attempt {
 
@@ -99,7 +115,7 @@ final class Logins {
         }
 
         Reply begin(Responder out) {
-            return switch (store.logIn(request())) {
+            return switch (store.logIn(throttled(claim, client(), admission))) {
                 case LoginResult.Accepted(var account) -> accept(account);
                 case LoginResult.Delayed login -> {
                     hits.count(ClientLimit.LOGIN_DELAY);
@@ -115,21 +131,6 @@ final class Logins {
             Reply.Finished no =
                     Reply.no(Code.UNAVAILABLE, "Too many login attempts; try again later");
             return failed(no, session, out);
-        }
-
-        private LoginRequest request() {
-            Optional<LoginAttempt> attempt =
-                    claim.guessable()
-                            .flatMap(it -> admission.attempt(session.client(), claim.user(), it));
-            if (attempt.isEmpty()) {
-                return claim.toRequest(client());
-            }
-            try {
-                return claim.toRequest(client()).throttledAs(attempt.get());
-            } catch (MailException invalid) { // such as an empty password, which counts, too
-                Credential wrong = Credential.wrong(String.valueOf(invalid.getMessage()));
-                return new LoginRequest(wrong, Optional.empty(), client(), attempt);
-            }
         }
 
         /** Runs a step, and logs its failure. */

@@ -2,6 +2,7 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.Account;
+import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.AppendSession;
 import io.culver.imap.store.OpenLogin;
 import io.culver.imap.store.OpenMailbox;
@@ -322,5 +323,10 @@ final class GrpcAccount implements Account {
     @Override
     public boolean isOwn(OpId op) {
         return own.contains(op);
+    }
+
+    @Override
+    public AccountEmails emails() {
+        return new GrpcEmails(account);
     }
 }

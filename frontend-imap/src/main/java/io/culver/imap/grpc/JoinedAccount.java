@@ -1,6 +1,7 @@
 package io.culver.imap.grpc;
 
 import io.culver.imap.store.Account;
+import io.culver.imap.store.AccountEmails;
 import io.culver.imap.store.AppendSession;
 import io.culver.imap.store.MailboxNamespace;
 import io.culver.imap.store.OpenLogin;
@@ -314,5 +315,10 @@ final class JoinedAccount implements Account {
     @Override
     public boolean isOwn(OpId op) {
         return own.isOwn(op) || notified.values().stream().anyMatch(it -> it.isOwn(op));
+    }
+
+    @Override
+    public AccountEmails emails() {
+        return own.emails();
     }
 }

@@ -165,4 +165,7 @@ public interface Account {
 
     /** Whether this session requested the change recently. */
     boolean isOwn(OpId op);
+
+    /** The account for one request of JMAP, without those of others. */
+    AccountEmails emails();
 }

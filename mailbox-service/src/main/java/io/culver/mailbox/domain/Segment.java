@@ -93,6 +93,23 @@ public final class Segment {
         return new EmailId(contents.emails[row]);
     }
 
+    /** The rows of these emails. */
+    public BitSet withEmails(IdSet emails) {
+        return emails.positionsIn(contents.emails);
+    }
+
+    /** The rows of these threads. */
+    public BitSet withThreads(IdSet threads) {
+        return threads.positionsIn(contents.threads);
+    }
+
+    /** Clears the rows that have \Deleted. */
+    public void keepUndeleted(BitSet rows) {
+        if (deleted > 0) {
+            rows.andNot(flags.rowsWhere(it -> it.contains(Flag.DELETED)));
+        }
+    }
+
     public FlagColumn flags() {
         return flags;
     }
@@ -257,7 +274,7 @@ public final class Segment {
         }
     }
 
-    BitSet allRows() {
+    public BitSet allRows() {
         BitSet all = new BitSet(count());
         all.set(0, count());
         return all;

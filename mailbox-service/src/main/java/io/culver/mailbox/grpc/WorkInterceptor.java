@@ -64,7 +64,9 @@ public final class WorkInterceptor implements ServerInterceptor {
                     case "Messages/Search",
                             "Messages/SearchMailboxes",
                             "Messages/Sort",
-                            "Messages/Thread" ->
+                            "Messages/Thread",
+                            "Emails/Query",
+                            "Emails/QueryChanges" ->
                             Job.Kind.SEARCH;
                     case "Messages/SettleAppend",
                             "Changes/Since",
@@ -78,7 +80,8 @@ public final class WorkInterceptor implements ServerInterceptor {
                             Job.Kind.BACKGROUND;
                     default ->
                             switch (method.substring(0, method.indexOf('/'))) {
-                                case "Mailboxes", "Maildrops", "Messages" -> Job.Kind.COMMAND;
+                                case "Emails", "Mailboxes", "Maildrops", "Messages" ->
+                                        Job.Kind.COMMAND;
                                 case "Indexes" -> Job.Kind.BACKGROUND;
                                 default -> null;
                             };

@@ -16,7 +16,7 @@ public enum NeededKeys {
                 .reduce(NONE, (one, other) -> one.compareTo(other) < 0 ? other : one);
     }
 
-    private static NeededKeys of(SortKey key) {
+    public static NeededKeys of(SortKey key) {
         return switch (key) {
             case ARRIVAL, MODSEQ, RELEVANCY, SIZE -> NONE;
             case DATE -> DATE;

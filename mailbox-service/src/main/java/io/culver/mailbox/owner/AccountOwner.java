@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps one account in this node's memory, answers most reads from memory, and commits changes to
@@ -38,6 +39,9 @@ public final class AccountOwner {
     private final AccountRequests requests;
     private final CoalescedRead<Head> heads;
     private final RecentMessages recent = new RecentMessages();
+
+    /** Null until JMAP uses the account. */
+    private @Nullable NamedStates states;
 
     AccountOwner(
             AccountId account,
@@ -208,6 +212,14 @@ public final class AccountOwner {
     /** What has changed in the account since an earlier mod-sequence. */
     public AccountChanges changes() {
         return new AccountChanges(account, environment, damaged, timeline, heads, recent);
+    }
+
+    /** The present state and earlier ones, with the hashes of their entries. */
+    public synchronized NamedStates states() {
+        if (states == null) {
+            states = new NamedStates(account, environment, damaged, timeline, heads);
+        }
+        return states;
     }
 
     /** Appends the entries of another site. */

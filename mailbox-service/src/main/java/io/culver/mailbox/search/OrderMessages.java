@@ -37,6 +37,10 @@ public final class OrderMessages {
         turns = new OrderingTurns(keys.heap(), OrderingLimits.WAIT);
     }
 
+    OrderingTurns turns() {
+        return turns;
+    }
+
     /**
      * The result of SORT.
      *

@@ -29,6 +29,7 @@ public final class MethodCallers {
             culver.mailbox.v1.Admission   | mailbox              | ListHeld Release
             culver.mailbox.v1.Admission   | mailbox              | JudgeAddress AddToAddress
             culver.mailbox.v1.Dialogues   | frontend-imap lmtp mailbox | Follow
+            culver.mailbox.v1.Emails | frontend-imap | State Mailboxes Get Query QueryChanges Changes
             culver.mailbox.v1.Filters     | lmtp                 | Remember NoteUndelivered
             culver.mailbox.v1.Mailboxes   | frontend-imap lmtp   | Create
             culver.mailbox.v1.Mailboxes   | frontend-imap        | List Open Status Delete

@@ -138,6 +138,8 @@ public final class DemoCommand implements Callable<Integer> {
         keys.put("culver.sieve.port", 0);
         keys.put("culver.http.enabled", true);
         keys.put("culver.http.port", 0);
+        keys.put("culver.jmap.enabled", true);
+        keys.put("culver.jmap.port", 0);
         keys.putAll(options.keys());
         keys.put("culver.data", data.toString());
         keys.put("culver.imap.certificate", pair.certificate().toString());

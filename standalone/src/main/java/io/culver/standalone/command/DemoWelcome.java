@@ -57,6 +57,11 @@ record DemoWelcome(String login, String password, String address, String token) 
                         out.printf(
                                 "Steer it:%n%n  curl -k -H 'Authorization: Bearer %s' %s%n%n",
                                 token, word(url(at) + "/api/v1/account/list")));
+        server.jmap()
+                .ifPresent(at ->
+                        out.printf(
+                                "Begin with JMAP:%n%n  %s %s%n%n",
+                                curl, word(url(at) + "/.well-known/jmap")));
         out.printf("Ctrl-C stops it.%n");
     }
 

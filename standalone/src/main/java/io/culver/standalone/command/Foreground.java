@@ -101,6 +101,7 @@ final class Foreground {
     void printAddresses(CulverServer server) {
         server.frontend().ifPresent(this::print);
         server.pop3().ifPresent(this::print);
+        server.jmap().ifPresent(at -> out.printf("JMAP on %s%n", at));
         server.lmtp().ifPresent(lmtp -> out.printf("LMTP on %s%n", lmtp.address()));
         server.scripts().ifPresent(at -> out.printf("ManageSieve on %s%n", at));
         server.site().ifPresent(at -> out.printf("Port for a standby on %s%n", at));

@@ -78,6 +78,12 @@ final class ServerOptions {
     @Nullable Integer httpPort;
 
     @Option(
+            names = "--jmap-port",
+            paramLabel = "PORT",
+            description = "Serves JMAP on this port; 0 picks a free one.")
+    @Nullable Integer jmapPort;
+
+    @Option(
             names = "--site-port",
             paramLabel = "N",
             description = "Lets a standby fetch from this port; 0 picks a free one.")
@@ -120,6 +126,8 @@ final class ServerOptions {
         put(keys, "culver.sieve.port", sievePort);
         put(keys, "culver.http.enabled", httpPort == null ? null : true);
         put(keys, "culver.http.port", httpPort);
+        put(keys, "culver.jmap.enabled", jmapPort == null ? null : true);
+        put(keys, "culver.jmap.port", jmapPort);
         put(keys, "culver.site.port", sitePort);
         put(keys, "culver.imap.insecure-plaintext-login", insecurePlaintextLogin ? true : null);
         return keys;

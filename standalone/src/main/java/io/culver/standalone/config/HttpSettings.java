@@ -38,7 +38,7 @@ public record HttpSettings(
         return new OutsideAddresses(networks("culver.http.private-targets", privateTargets));
     }
 
-    private static List<Network> networks(String key, String text) {
+    static List<Network> networks(String key, String text) {
         try {
             return Stream.of(text.split("[,\\s]+", -1))
                     .filter(it -> !it.isEmpty())

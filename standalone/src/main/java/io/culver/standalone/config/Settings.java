@@ -85,6 +85,7 @@ public final class Settings implements AutoCloseable {
                         ImapSettings.class,
                         Pop3Settings.class,
                         HttpSettings.class,
+                        JmapSettings.class,
                         ConsoleSettings.class,
                         NameSettings.class,
                         LmtpSettings.class,
@@ -134,6 +135,10 @@ public final class Settings implements AutoCloseable {
 
     public ConsoleSettings console() {
         return bound(ConsoleSettings.class);
+    }
+
+    public JmapSettings jmap() {
+        return bound(JmapSettings.class);
     }
 
     public HttpSettings http() {

@@ -31,6 +31,8 @@ public final class ConfigurationCheck {
             Stores.check(settings);
             var _ = Addresses.of("culver.http.port", "127.0.0.1", settings.http().port());
             harmless.put("culver.http.port", 0);
+            var _ = Addresses.of("culver.jmap.port", "127.0.0.1", settings.jmap().port());
+            harmless.put("culver.jmap.port", 0);
             if (!settings.site().port().isEmpty()) {
                 var _ =
                         Addresses.of(

@@ -189,13 +189,18 @@ public final class CulverServer implements AutoCloseable {
         return mailbox.node();
     }
 
-    MeterRegistry meters() {
+    public MeterRegistry meters() {
         return process.meters();
     }
 
     /** The IMAP front end, if this process has one. */
     public Optional<ImapFrontend> frontend() {
         return frontends.imap();
+    }
+
+    /** Where this process serves JMAP, if it does. */
+    public Optional<InetSocketAddress> jmap() {
+        return Optional.ofNullable(process.listening().get(JmapPort.NAME));
     }
 
     /** Where this process serves POP3, if it does. */

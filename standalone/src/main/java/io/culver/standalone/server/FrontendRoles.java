@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Starts the servers that clients and MTAs connect to: IMAP with POP3 and ManageSieve, and LMTP.
+ * Starts the servers that clients and MTAs connect to: IMAP with POP3, JMAP and ManageSieve, and
+ * LMTP.
  */
 final class FrontendRoles {
     private final ProcessParts process;
@@ -60,6 +61,9 @@ final class FrontendRoles {
             pop3 = Optional.of(ports);
             process.listens("pop3", ports.address());
             ports.tlsAddress().ifPresent(it -> process.listens("pop3s", it));
+        }
+        if (settings.jmap().enabled()) {
+            JmapPort.listen(process, started);
         }
         if (settings.sieve().enabled()) {
             InetSocketAddress address =

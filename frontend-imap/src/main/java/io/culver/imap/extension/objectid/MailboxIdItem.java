@@ -3,6 +3,7 @@ package io.culver.imap.extension.objectid;
 import io.culver.imap.protocol.StatusItem;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.model.MailboxStatus;
+import io.culver.model.email.ObjectIds;
 
 /** {@code "MAILBOXID" SP "(" objectid ")"} RFC 8474 §4.3 */
 record MailboxIdItem() implements StatusItem {

@@ -7,6 +7,7 @@ import io.culver.imap.protocol.Status;
 import io.culver.model.MessageRow;
 import io.culver.model.SearchCriteria.HasEmail;
 import io.culver.model.SearchCriteria.InThread;
+import io.culver.model.email.ObjectIds;
 import java.util.function.Function;
 
 /**

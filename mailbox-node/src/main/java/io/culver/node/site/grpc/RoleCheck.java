@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
 
 /** Refuses the calls of front ends unless the site is the primary. Search nodes go on indexing. */
 public record RoleCheck(KnownSite site) implements ServerInterceptor {
-    private static final Pattern OF_USERS =
+    static final Pattern OF_USERS =
             Pattern.compile(
-                    "culver\\.mailbox\\.v1\\.((Directory|Submission|Quotas|Filters|Mailboxes|Maildrops|Messages|Operations)/(?!AccountIds$|Describe$|Read$).*|Changes/(Since|News|Vanished))");
+                    "culver\\.mailbox\\.v1\\.((Directory|Submission|Quotas|Emails|Filters|Mailboxes|Maildrops|Messages|Operations)/(?!AccountIds$|Describe$|Read$).*|Changes/(Since|News|Vanished))");
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

@@ -21,7 +21,10 @@ import io.culver.model.MailError;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
+import io.culver.model.email.EmailFilter;
+import io.culver.model.email.EmailQuery;
 import io.culver.proto.CriteriaCodec;
+import io.culver.proto.EmailCodec;
 import io.culver.proto.FlagCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.UidSetCodec;
@@ -31,6 +34,8 @@ import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DeleteAccountRequest;
 import io.culver.proto.mailbox.v1.DescribeRequest;
+import io.culver.proto.mailbox.v1.EmailStateRequest;
+import io.culver.proto.mailbox.v1.EmailsGrpc;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.GroupAdministrationGrpc;
 import io.culver.proto.mailbox.v1.ListRequest;
@@ -410,6 +415,19 @@ class SharingTest {
                 case "uids" -> message.setField(field, UidSetCodec.encode(ALL));
                 case "owner" -> message.setField(field, "ada@example.org");
                 case "rights" -> message.setField(field, "l");
+                case "type" -> message.setField(field, "EMAIL");
+                case "query" ->
+                        message.setField(
+                                field,
+                                EmailCodec.encode(
+                                        new EmailQuery(
+                                                new EmailFilter.SmallerThan(1), List.of(), false),
+                                        it -> it));
+                case "since" -> {
+                    if (field.getJavaType() == FieldDescriptor.JavaType.STRING) {
+                        message.setField(field, emailState());
+                    }
+                }
                 case "criteria" ->
                         message.setField(field, CriteriaCodec.encode(new SearchCriteria.All()));
                 case "order" ->
@@ -445,5 +463,11 @@ class SharingTest {
         } catch (StatusRuntimeException failure) {
             return failure.getStatus();
         }
+    }
+
+    private String emailState() {
+        return EmailsGrpc.newBlockingStub(running.mailboxes().getChannel())
+                .state(EmailStateRequest.newBuilder().setAccountId(running.account).build())
+                .getState();
     }
 }

@@ -1,4 +1,4 @@
-package io.culver.imap.extension.objectid;
+package io.culver.model.email;
 
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * Converts ids to {@code objectid}: a letter for the kind, then the id. Hence ids of different
  * kinds differ, and none looks like a number. RFC 8474 §8.1
  */
-final class ObjectIds {
+public final class ObjectIds {
 
     /**
      * Email ids are numbers assigned in ascending order; 18 digits are more than any account needs.
@@ -23,20 +23,20 @@ final class ObjectIds {
 
     private ObjectIds() {}
 
-    static String of(MailboxId mailbox) {
+    public static String of(MailboxId mailbox) {
         return "F" + mailbox.value();
     }
 
-    static String of(EmailId email) {
+    public static String of(EmailId email) {
         return "M" + email.value();
     }
 
-    static String of(ThreadId thread) {
+    public static String of(ThreadId thread) {
         return "T" + HexFormat.of().toHexDigits(thread.value());
     }
 
     /** Empty if no message can have this id. */
-    static Optional<EmailId> email(String objectId) {
+    public static Optional<EmailId> email(String objectId) {
         Matcher matcher = EMAIL.matcher(objectId);
         return matcher.matches()
                 ? Optional.of(new EmailId(Long.parseLong(matcher.group(1))))
@@ -44,10 +44,17 @@ final class ObjectIds {
     }
 
     /** Empty if no thread can have this id. */
-    static Optional<ThreadId> thread(String objectId) {
+    public static Optional<ThreadId> thread(String objectId) {
         Matcher matcher = THREAD.matcher(objectId);
         return matcher.matches()
                 ? Optional.of(new ThreadId(HexFormat.fromHexDigitsToLong(matcher.group(1))))
+                : Optional.empty();
+    }
+
+    /** Empty if no mailbox can have this id. */
+    public static Optional<MailboxId> mailbox(String objectId) {
+        return objectId.startsWith("F")
+                ? email("M" + objectId.substring(1)).map(it -> new MailboxId(it.value()))
                 : Optional.empty();
     }
 }

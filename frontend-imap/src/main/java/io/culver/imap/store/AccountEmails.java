@@ -1,0 +1,58 @@
+package io.culver.imap.store;
+
+import io.culver.model.ContentRange;
+import io.culver.model.EmailId;
+import io.culver.model.MailboxId;
+import io.culver.model.MetaPart;
+import io.culver.model.ModSeq;
+import io.culver.model.PartialMeta;
+import io.culver.model.ThreadId;
+import io.culver.model.email.EmailMailbox;
+import io.culver.model.email.EmailQuery;
+import io.culver.model.email.EmailRow;
+import io.culver.model.email.EmailState;
+import io.culver.model.email.ObjectChanges;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * One account as JMAP shows it, for one request and one thread. Its first call reads the present
+ * state, and the others stay at that state if they can. All fail with NO_SUCH_ACCOUNT for a guest
+ * who may read nothing.
+ */
+public interface AccountEmails {
+    /** The state of the last result. */
+    EmailState state();
+
+    /** Reads the present state. Returns false only if no email was added after this change. */
+    boolean refresh(ModSeq since);
+
+    List<EmailMailbox> mailboxes(boolean withCounts);
+
+    /** Passes on those that exist. */
+    void emails(List<EmailId> ids, Consumer<EmailRow> each);
+
+    /** Passes on all emails of these threads. */
+    void threads(List<ThreadId> ids, Consumer<EmailRow> each);
+
+    /** Fails with NO_SUCH_MESSAGE if the result lacks the anchor, and with LIMIT. */
+    EmailQuery.Page query(EmailQuery query, EmailQuery.Window window);
+
+    /** Fails as {@link #changes}, and with TOO_BIG for more than {@code most} changes. */
+    EmailQuery.Splices queryChanges(EmailQuery query, String since, int most);
+
+    /** Fails with CANNOT if the state is unknown. */
+    ObjectChanges changes(ObjectChanges.Type type, String since, int most);
+
+    /** As {@link OpenMailbox#describe}, for emails that are in this mailbox. */
+    void describe(
+            MailboxId mailbox,
+            List<EmailId> emails,
+            Set<MetaPart> parts,
+            BiConsumer<EmailId, PartialMeta> each);
+
+    /** As {@link OpenMailbox#read}, for emails that are in this mailbox. */
+    void read(MailboxId mailbox, List<ContentRange> ranges, OpenMailbox.Pieces pieces);
+}

@@ -1,0 +1,57 @@
+package io.culver.jmap;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.culver.jmap.core.Ijson;
+import io.culver.jmap.core.JmapLimits;
+import io.culver.jmap.login.SharedLogin;
+import io.culver.jmap.mail.MailMethods;
+import io.culver.model.MailboxName;
+import io.culver.model.email.EmailLimits;
+import java.util.UUID;
+
+/** Describes the server and a user's accounts. RFC 8620 §2 */
+final class SessionResource {
+    static final String CORE = "urn:ietf:params:jmap:core";
+
+    private SessionResource() {}
+
+    /**
+     * @param url of the server, without a slash at its end
+     */
+    static ObjectNode of(SharedLogin login, String url) {
+        ObjectNode session = Ijson.object();
+        ObjectNode capabilities = session.putObject("capabilities");
+        String own = SharedLogin.idOf(login.own());
+        capabilities
+                .putObject(CORE)
+                .put("maxSizeUpload", 0)
+                .put("maxConcurrentUpload", 1)
+                .put("maxSizeRequest", JmapLimits.REQUEST_OCTETS)
+                .put("maxConcurrentRequests", JmapLimits.REQUESTS)
+                .put("maxCallsInRequest", JmapLimits.CALLS)
+                .put("maxObjectsInGet", EmailLimits.OBJECTS)
+                .put("maxObjectsInSet", 0)
+                .putArray("collationAlgorithms")
+                .add(MailMethods.COLLATION);
+        capabilities.putObject(MailMethods.CAPABILITY);
+        ObjectNode accounts = session.putObject("accounts");
+        login.accounts()
+                .forEach((id, it) ->
+                        accounts.putObject(id)
+                                .put("name", it.ownerOf(MailboxName.INBOX))
+                                .put("isPersonal", id.equals(own))
+                                .put("isReadOnly", true)
+                                .putObject("accountCapabilities")
+                                .set(MailMethods.CAPABILITY, MailMethods.capability()));
+        session.putObject("primaryAccounts").put(MailMethods.CAPABILITY, own);
+        session.put("username", login.own().identity().user().value())
+                .put("apiUrl", url + "/jmap/api")
+                .put("downloadUrl", url + "/jmap/download/{accountId}/{blobId}/{name}?type={type}")
+                .put("uploadUrl", url + "/jmap/upload/{accountId}")
+                .put(
+                        "eventSourceUrl",
+                        url + "/jmap/events?types={types}&closeafter={closeafter}&ping={ping}");
+        return session.put(
+                "state", UUID.nameUUIDFromBytes(Ijson.write(session)).toString().substring(0, 13));
+    }
+}

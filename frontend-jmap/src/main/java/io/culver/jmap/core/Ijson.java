@@ -1,0 +1,119 @@
+package io.culver.jmap.core;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads and writes Internet JSON. RFC 8620 §1.5 */
+public final class Ijson {
+    private static final JsonMapper MAPPER =
+            JsonMapper.builder(
+                            JsonFactory.builder()
+                                    .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                                    .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+                                    .streamReadConstraints(
+                                            StreamReadConstraints.builder()
+                                                    .maxNestingDepth(JmapLimits.DEPTH)
+                                                    .maxTokenCount(JmapLimits.TOKENS)
+                                                    .build())
+                                    .build())
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build();
+
+    private Ijson() {}
+
+    public static ObjectNode object() {
+        return MAPPER.createObjectNode();
+    }
+
+    public static ArrayNode array(Stream<? extends JsonNode> values) {
+        ArrayNode array = MAPPER.createArrayNode();
+        values.forEachOrdered(array::add);
+        return array;
+    }
+
+    public static ArrayNode strings(Stream<String> values) {
+        return array(values.map(TextNode::valueOf));
+    }
+
+    /** A text from a message, or null. */
+    public static JsonNode text(Optional<String> text) {
+        return text.<JsonNode>map(it -> TextNode.valueOf(clean(it))).orElse(NullNode.instance);
+    }
+
+    /** The same for several texts; null if there are none. */
+    public static JsonNode texts(List<String> texts) {
+        return texts.isEmpty() ? NullNode.instance : strings(texts.stream().map(Ijson::clean));
+    }
+
+    /** Replaces lone surrogates and noncharacters. */
+    public static String clean(String text) {
+        if (isClean(text)) {
+            return text;
+        }
+        var cleaned = new StringBuilder();
+        text.codePoints().forEach(it -> cleaned.appendCodePoint(isAllowed(it) ? it : 0xFFFD));
+        return cleaned.toString();
+    }
+
+    private static boolean isAllowed(int it) {
+        return it < 0xD800
+                || (it > 0xDFFF && (it < 0xFDD0 || it > 0xFDEF) && (it & 0xFFFE) != 0xFFFE);
+    }
+
+    private static boolean isClean(String text) {
+        return text.codePoints().allMatch(Ijson::isAllowed);
+    }
+
+    private static boolean isClean(JsonNode node) {
+        return node.isTextual()
+                ? isClean(node.textValue())
+                : Double.isFinite(node.doubleValue())
+                        && node.propertyStream().allMatch(it -> isClean(it.getKey()))
+                        && node.valueStream().allMatch(Ijson::isClean);
+    }
+
+    /** Fails with {@code notJSON}. */
+    public static JsonNode read(byte[] octets) {
+        try {
+            JsonNode root =
+                    MAPPER.readTree(
+                            StandardCharsets.UTF_8
+                                    .newDecoder()
+                                    .decode(ByteBuffer.wrap(octets))
+                                    .toString());
+            if (root.isMissingNode() || !isClean(root)) {
+                throw RequestError.of(
+                        "notJSON",
+                        "The body is empty, or has a character or number that I-JSON forbids");
+            }
+            return root;
+        } catch (CharacterCodingException _) {
+            throw RequestError.of("notJSON", "The body is not UTF-8");
+        } catch (JsonProcessingException wrong) {
+            throw RequestError.of("notJSON", wrong.getOriginalMessage());
+        }
+    }
+
+    public static byte[] write(JsonNode value) {
+        try {
+            return MAPPER.writeValueAsBytes(value);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("a tree can be written", e);
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.culver.jmap.core;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.culver.model.MailException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes the calls of one request, in their order. RFC 8620 §3.3, §3.4
+ *
+ * @param capabilities the methods of each, by their names
+ */
+public record Invocations(
+        Map<String, Map<String, Function<Given, JsonNode>>> capabilities, RequestRooms.Room room) {
+    private static final Logger log = LoggerFactory.getLogger(Invocations.class);
+
+    /** The response without its {@code sessionState}. Fails with a {@link RequestError}. */
+    public ObjectNode answer(JsonNode request) {
+        check(request);
+        Map<String, Function<Given, JsonNode>> methods = new HashMap<>();
+        for (JsonNode it : request.path("using")) {
+            methods.putAll(
+                    Optional.ofNullable(capabilities.get(it.textValue()))
+                            .orElseThrow(() ->
+                                    RequestError.of(
+                                            "unknownCapability",
+                                            "This server does not offer " + it.textValue())));
+        }
+        ObjectNode response = Ijson.object();
+        ArrayNode responses = response.putArray("methodResponses");
+        for (JsonNode call : request.path("methodCalls")) {
+            try {
+                JsonNode result = run(methods, call, new ResultReferences(responses));
+                responses.addArray().add(call.path(0)).add(result).add(call.path(2));
+            } catch (MethodError error) {
+                responses.addArray().add("error").add(error.toJson()).add(call.path(2));
+            }
+        }
+        if (request.hasNonNull("createdIds")) {
+            response.set("createdIds", request.path("createdIds"));
+        }
+        return response;
+    }
+
+    private static void check(JsonNode request) {
+        JsonNode using = request.path("using");
+        JsonNode calls = request.path("methodCalls");
+        JsonNode created = request.path("createdIds");
+        if (!using.isArray() || !using.valueStream().allMatch(JsonNode::isTextual)) {
+            throw RequestError.of("notRequest", "using must be an array of strings");
+        }
+        if (!calls.isArray()
+                || !calls.valueStream()
+                        .allMatch(it ->
+                                it.size() == 3
+                                        && it.path(0).isTextual()
+                                        && it.path(1).isObject()
+                                        && it.path(2).isTextual())) {
+            throw RequestError.of(
+                    "notRequest", "methodCalls must be an array of [name, arguments, id]");
+        }
+        if (request.hasNonNull("createdIds")
+                && !(created.isObject() && created.valueStream().allMatch(JsonNode::isTextual))) {
+            throw RequestError.of("notRequest", "createdIds must be an object of ids");
+        }
+        if (calls.size() > JmapLimits.CALLS) {
+            throw RequestError.limit("maxCallsInRequest");
+        }
+    }
+
+    private JsonNode run(
+            Map<String, Function<Given, JsonNode>> methods,
+            JsonNode call,
+            ResultReferences references) {
+        Function<Given, JsonNode> method = methods.get(call.path(0).textValue());
+        if (method == null) {
+            throw new MethodError("unknownMethod", "No capability in using has this method");
+        }
+        try {
+            return room.keep(() ->
+                    method.apply(new Given("arguments", references.resolve(call.path(1), room))));
+        } catch (MailException refusal) {
+            throw MethodError.of(refusal);
+        } catch (MethodError error) {
+            throw error;
+        } catch (RuntimeException fault) {
+            log.atError().setCause(fault).log("HTTP request failed unexpectedly");
+            throw new MethodError("serverFail", "A fault of Culver: its log has the cause");
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package io.culver.jmap.core;
+
+import java.time.Duration;
+
+/**
+ * The bounds of JMAP at a front end. {@code EmailLimits} has those that mailbox nodes know, too.
+ */
+public final class JmapLimits {
+    /** RFC 8620 §2 */
+    public static final int REQUEST_OCTETS = 10_000_000;
+
+    public static final int CALLS = 32;
+
+    /** Of one user at once. */
+    public static final int REQUESTS = 8;
+
+    /** Event streams and downloads of one user at once. */
+    public static final int STREAMS = 100;
+
+    /** Values, names and brackets of a request: each takes up to 100 octets of heap. */
+    static final int TOKENS = 200_000;
+
+    static final int DEPTH = 100;
+
+    /** The time for a client to send a request's body. */
+    public static final Duration BODY_TIME = Duration.ofMinutes(1);
+
+    /** Of a request with its resolved references and its response. */
+    public static final int TOTAL_OCTETS = 32 << 20;
+
+    /** Requests that take more need a turn. */
+    static final int SMALL_OCTETS = 1 << 20;
+
+    /** Such turns; a user has one at a time. */
+    static final int LARGE_REQUESTS = 4;
+
+    static final Duration TURN_WAIT = Duration.ofSeconds(10);
+
+    /** Of one object, such as header fields. */
+    static final int PROPERTIES = 200;
+
+    /** Cached logins. */
+    public static final int LOGINS = 100_000;
+
+    public static final Duration LOGIN_UNUSED = Duration.ofMinutes(10);
+
+    /** After this time, a credential is checked again: another system may have changed it. */
+    public static final Duration LOGIN_AGE = Duration.ofHours(1);
+
+    /** How long a login keeps its list of shared accounts. */
+    public static final Duration ACCOUNTS_AGE = Duration.ofMinutes(5);
+
+    /** The port and load balancers close a stream that is silent for a minute. */
+    public static final Duration SILENCE = Duration.ofSeconds(30);
+
+    private JmapLimits() {}
+}

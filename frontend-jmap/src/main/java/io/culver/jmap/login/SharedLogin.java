@@ -1,0 +1,116 @@
+package io.culver.jmap.login;
+
+import io.culver.imap.base.HttpLogins;
+import io.culver.imap.store.Account;
+import io.culver.imap.store.OpenLogin;
+import io.culver.imap.store.Subscription;
+import io.culver.jmap.core.JmapLimits;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/** A login, for all requests with the same credential from one address. Thread-safe. */
+public final class SharedLogin {
+    private final HttpLogins.Admitted admitted;
+    private final Clock clock;
+    private final Instant begun;
+    private final OpenLogin open;
+    private final Set<Runnable> listeners = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean hasEnded = new AtomicBoolean();
+    private volatile Instant used;
+    private Map<String, Account> accounts = Map.of();
+    private Instant listed = Instant.MIN;
+
+    SharedLogin(HttpLogins.Admitted admitted, String name, Clock clock) {
+        this.admitted = admitted;
+        this.clock = clock;
+        begun = clock.instant();
+        used = begun;
+        open = admitted.account().begin(name, _ -> revoke());
+    }
+
+    public HttpLogins.Admitted admitted() {
+        return admitted;
+    }
+
+    public Account own() {
+        return admitted.account();
+    }
+
+    /** It survives a rename. */
+    public static String idOf(Account account) {
+        return "A" + account.id().toString().replace("-", "");
+    }
+
+    /** The user's own account, and then those with a mailbox that they may read, by their ids. */
+    public synchronized Map<String, Account> accounts() {
+        if (clock.instant().minus(JmapLimits.ACCOUNTS_AGE).isAfter(listed)) {
+            listAccounts();
+        }
+        return accounts;
+    }
+
+    /** Finds new shares at once. */
+    public synchronized void listAccounts() {
+        Map<String, Account> all = new LinkedHashMap<>();
+        all.put(idOf(own()), own());
+        own().others().stream()
+                .filter(SharedLogin::isReadable)
+                .sorted(Comparator.comparing(SharedLogin::idOf))
+                .forEach(it -> all.putIfAbsent(idOf(it), it));
+        accounts = all;
+        listed = clock.instant();
+    }
+
+    /** An account that is only away stays, or clients would drop what they have of it. */
+    private static boolean isReadable(Account other) {
+        try {
+            var _ = other.emails().state();
+            return true;
+        } catch (MailException refusal) {
+            return refusal.error() != MailError.NO_SUCH_ACCOUNT;
+        }
+    }
+
+    /** Notes a use. Returns false if the login has ended. */
+    public boolean use() {
+        boolean lasts = lasts();
+        if (lasts) {
+            used = clock.instant();
+        }
+        return lasts;
+    }
+
+    boolean lasts() {
+        Instant now = clock.instant();
+        return !hasEnded.get()
+                && !own().identity().isExpired(now)
+                && now.isBefore(begun.plus(JmapLimits.LOGIN_AGE))
+                && now.isBefore(used.plus(JmapLimits.LOGIN_UNUSED));
+    }
+
+    /** Calls the listener when the login ends. It must not block. */
+    public Subscription onEnd(Runnable listener) {
+        listeners.add(listener);
+        return () -> listeners.remove(listener);
+    }
+
+    private void revoke() {
+        if (!hasEnded.getAndSet(true)) {
+            admitted.connection().end();
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    void close() {
+        revoke();
+        open.close();
+    }
+}

@@ -1,0 +1,166 @@
+package io.culver.jmap.login;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.culver.http.web.Request;
+import io.culver.imap.base.HttpLogins;
+import io.culver.jmap.core.JmapLimits;
+import io.culver.jmap.core.RequestError;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Secret;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.time.Clock;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Checks the credential of each request. A known one costs no call, and failures are not
+ * remembered. Thread-safe.
+ */
+public final class SharedLogins implements AutoCloseable {
+    private static final Pattern AUTHORIZATION = Pattern.compile("(?i:(basic)|bearer) +(\\S+)");
+
+    /** Marks a name and a password in a bearer token, for clients that cannot send Basic. */
+    private static final String PASSWORD_TOKEN = "culver.";
+
+    private static final String HMAC = "HmacSHA256";
+
+    private final HttpLogins logins;
+    private final Clock clock;
+    private final RandomGenerator random;
+    private final SecretKeySpec key;
+    private final Map<String, SharedLogin> open = new ConcurrentHashMap<>();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(Thread.ofVirtual().factory());
+
+    /** Simultaneous first requests share one login. */
+    private final LoadingCache<String, Object> turns =
+            Caffeine.newBuilder().weakValues().build(_ -> new Object());
+
+    public SharedLogins(HttpLogins logins, Clock clock, RandomGenerator random) {
+        this.logins = logins;
+        this.clock = clock;
+        this.random = random;
+        byte[] secret = new byte[32];
+        random.nextBytes(secret);
+        key = new SecretKeySpec(secret, HMAC);
+        var _ =
+                timer.scheduleWithFixedDelay(
+                        () ->
+                                open.forEach((digest, it) -> {
+                                    if (!it.lasts()) {
+                                        drop(digest, it);
+                                    }
+                                }),
+                        10,
+                        10,
+                        TimeUnit.SECONDS);
+    }
+
+    /** Fails with a {@link RequestError}, or with {@code UNAVAILABLE}. */
+    public SharedLogin of(Request request) {
+        Matcher header = AUTHORIZATION.matcher(request.header("authorization").orElse(""));
+        if (!header.matches()) {
+            throw new RequestError(401, "Send a credential by Basic or Bearer");
+        }
+        String digest =
+                digest(request.client().getAddress().getHostAddress() + " " + header.group());
+        SharedLogin login;
+        synchronized (turns.get(digest)) {
+            login = open.get(digest);
+            if (login == null || !login.use()) {
+                if (login != null) {
+                    drop(digest, login);
+                }
+                login =
+                        new SharedLogin(
+                                admit(header, request),
+                                HexFormat.of().toHexDigits(random.nextInt()),
+                                clock);
+                open.put(digest, login);
+            }
+        }
+        logins.pace(login.admitted());
+        return login;
+    }
+
+    private void drop(String digest, SharedLogin login) {
+        if (open.remove(digest, login)) {
+            login.close();
+        }
+    }
+
+    private HttpLogins.Admitted admit(Matcher header, Request request) {
+        if (open.size() >= JmapLimits.LOGINS) {
+            throw new RequestError(503, "This front end has too many logins");
+        }
+        var client =
+                new HttpLogins.Client(
+                        request.client(),
+                        request.isSecure(),
+                        request.header("user-agent").orElse("JMAP"));
+        String value = header.group(2);
+        try {
+            if (header.group(1) != null) {
+                return byPassword(value, Base64.getDecoder(), client);
+            }
+            return value.startsWith(PASSWORD_TOKEN)
+                    ? byPassword(
+                            value.substring(PASSWORD_TOKEN.length()),
+                            Base64.getUrlDecoder(),
+                            client)
+                    : logins.byToken(Secret.of(value), client);
+        } catch (MailException refusal) {
+            if (refusal.error() == MailError.AUTHENTICATION_FAILED) {
+                throw wrong();
+            }
+            throw new RequestError(
+                    refusal.error() == MailError.LIMIT ? 429 : 503,
+                    String.valueOf(refusal.getMessage()));
+        }
+    }
+
+    private HttpLogins.Admitted byPassword(
+            String encoded, Base64.Decoder decoder, HttpLogins.Client client) {
+        String[] parts;
+        try {
+            parts = new String(decoder.decode(encoded), StandardCharsets.UTF_8).split(":", 2);
+        } catch (IllegalArgumentException _) {
+            throw wrong();
+        }
+        return logins.byPassword(parts[0], Secret.of(parts.length == 2 ? parts[1] : ""), client);
+    }
+
+    private static RequestError wrong() {
+        return new RequestError(401, "Authentication failed");
+    }
+
+    private String digest(String credential) {
+        try {
+            Mac mac = Mac.getInstance(HMAC);
+            mac.init(key);
+            return HexFormat.of()
+                    .formatHex(mac.doFinal(credential.getBytes(StandardCharsets.UTF_8)));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("every Java has " + HMAC, e);
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+        open.forEach(this::drop);
+    }
+}

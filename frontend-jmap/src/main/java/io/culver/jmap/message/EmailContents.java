@@ -1,0 +1,148 @@
+package io.culver.jmap.message;
+
+import io.culver.imap.store.AccountEmails;
+import io.culver.mime.TransferEncoding;
+import io.culver.model.BodyPart;
+import io.culver.model.ContentRange;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxId;
+import io.culver.model.MetaPart;
+import io.culver.model.PartialMeta;
+import io.culver.model.Span;
+import io.culver.model.email.EmailRow;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads the contents of a few emails together, when they are first needed. For one thread. */
+public final class EmailContents {
+    /** Emails that are read together. */
+    public static final int BATCH = 50;
+
+    /** Read ahead of each email: texts come before attachments. */
+    private static final int BEGINNING = 32 << 10;
+
+    /** What one further call reads. */
+    private static final int WINDOW = 256 << 10;
+
+    private static final Set<MetaPart> PARTS =
+            Set.of(MetaPart.HEADER, MetaPart.STRUCTURE, MetaPart.PREVIEW);
+
+    private final AccountEmails account;
+    private final Map<MailboxId, List<EmailRow>> emails;
+    private final Map<EmailId, PartialMeta> metas = new HashMap<>();
+    private final Map<EmailId, byte[]> beginnings = new HashMap<>();
+
+    public EmailContents(AccountEmails account, List<EmailRow> emails) {
+        this.account = account;
+        this.emails =
+                emails.stream().collect(Collectors.groupingBy(it -> it.mailboxes().getFirst()));
+    }
+
+    PartialMeta meta(EmailRow email) {
+        if (metas.isEmpty()) {
+            emails.forEach((mailbox, some) ->
+                    account.describe(
+                            mailbox, some.stream().map(EmailRow::id).toList(), PARTS, metas::put));
+        }
+        return Optional.ofNullable(metas.get(email.id()))
+                .orElseThrow(() ->
+                        new MailException(
+                                MailError.NO_SUCH_MESSAGE,
+                                "A message was removed while it was read"));
+    }
+
+    public BodyPart structure(EmailRow email) {
+        return meta(email).structure().orElseThrow();
+    }
+
+    /** The octets of a part without its transfer encoding, if that is known. RFC 8621 §4.1.4 */
+    public InputStream decoded(EmailRow email, BodyPart part) {
+        return encoding(part).decode(open(email, part.body()));
+    }
+
+    static TransferEncoding encoding(BodyPart part) {
+        return TransferEncoding.of(part.fields().encoding()).orElse(TransferEncoding.IDENTITY);
+    }
+
+    /** Reads a span as the caller takes it. */
+    public InputStream open(EmailRow email, Span span) {
+        return new InputStream() {
+            private long next = span.offset();
+            private ByteArrayInputStream window = new ByteArrayInputStream(new byte[0]);
+
+            private ByteArrayInputStream filled() {
+                if (window.available() == 0 && next < span.end()) {
+                    window =
+                            new ByteArrayInputStream(
+                                    octets(
+                                            email,
+                                            new Span(next, Math.min(WINDOW, span.end() - next))));
+                    next += WINDOW;
+                }
+                return window;
+            }
+
+            @Override
+            public int read() {
+                return filled().read();
+            }
+
+            @Override
+            public int read(byte[] target, int offset, int length) {
+                return length == 0 ? 0 : filled().read(target, offset, length);
+            }
+        };
+    }
+
+    byte[] octets(EmailRow email, Span span) {
+        if (span.length() == 0) {
+            return new byte[0];
+        }
+        if (span.end() > BEGINNING) {
+            return read(email.mailboxes().getFirst(), List.of(new ContentRange(email.id(), span)))
+                    .getFirst();
+        }
+        if (beginnings.isEmpty()) {
+            emails.forEach((mailbox, some) -> {
+                Iterator<byte[]> read =
+                        read(
+                                        mailbox,
+                                        some.stream()
+                                                .map(it ->
+                                                        new ContentRange(
+                                                                it.id(),
+                                                                new Span(
+                                                                        0,
+                                                                        Math.min(
+                                                                                BEGINNING,
+                                                                                it.size()))))
+                                                .toList())
+                                .iterator();
+                some.forEach(it -> beginnings.put(it.id(), read.next()));
+            });
+        }
+        return Arrays.copyOfRange(
+                Objects.requireNonNull(beginnings.get(email.id())),
+                (int) span.offset(),
+                (int) span.end());
+    }
+
+    private List<byte[]> read(MailboxId mailbox, List<ContentRange> ranges) {
+        List<ByteBuffer> all =
+                ranges.stream().map(it -> ByteBuffer.allocate((int) it.span().length())).toList();
+        account.read(mailbox, ranges, (index, piece, _) -> all.get(index).put(piece));
+        return all.stream().map(ByteBuffer::array).toList();
+    }
+}

@@ -1,0 +1,43 @@
+package io.culver.model.email;
+
+import io.culver.model.EmailId;
+import io.culver.model.Flag;
+import io.culver.model.Flags;
+import io.culver.model.MailboxId;
+import io.culver.model.ThreadId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * What the copies of a message say about its email. RFC 8621 §4.1.1
+ *
+ * @param mailboxes ascending, and not empty
+ * @param received in seconds since 1970-01-01T00:00:00Z
+ */
+public record EmailRow(
+        EmailId id,
+        ThreadId thread,
+        List<MailboxId> mailboxes,
+        Flags keywords,
+        long size,
+        long received) {
+    /**
+     * With a further copy. It is seen if all copies are, and has each other keyword of any copy.
+     */
+    public EmailRow plus(EmailRow copy) {
+        Flags all = keywords.plus(copy.keywords);
+        boolean isSeen = keywords.contains(Flag.SEEN) && copy.keywords.contains(Flag.SEEN);
+        return new EmailRow(
+                id,
+                thread,
+                Stream.concat(mailboxes.stream(), copy.mailboxes.stream()).distinct().toList(),
+                isSeen ? all : all.minus(Flags.of(Flag.SEEN)),
+                size,
+                received);
+    }
+
+    /** RFC 8621 §2 */
+    public boolean isUnread() {
+        return !keywords.contains(Flag.SEEN) && !keywords.contains(Flag.DRAFT);
+    }
+}

@@ -1,0 +1,151 @@
+package io.culver.mailbox.search;
+
+import io.culver.mailbox.domain.IdSet;
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Segment;
+import io.culver.mailbox.domain.SelectedRows;
+import io.culver.mailbox.domain.TextMatches;
+import io.culver.mailbox.email.EmailView;
+import io.culver.mailbox.limits.MailboxLimit;
+import io.culver.mailbox.limits.TextSearchLimits;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.MailboxId;
+import io.culver.model.SearchCriteria;
+import io.culver.model.email.EmailFilter;
+import io.culver.model.email.EmailLimits;
+import io.culver.model.email.EmailRow;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/** Tests a filter on the emails of one view. For one query. */
+final class EmailMatching {
+    private final EmailView view;
+    private final EmailFilter filter;
+    private Predicate<EmailRow> hasAttachment = _ -> false;
+    private final Map<SearchCriteria, IdSet> texts = new HashMap<>();
+    private final Map<EmailFilter.Keyword, IdSet> threads = new HashMap<>();
+
+    /** The mailbox that all matches are in, if the filter names one. */
+    private final Optional<MailboxId> only;
+
+    EmailMatching(EmailView view, EmailFilter filter) {
+        this.view = view;
+        this.filter = filter;
+
+        only =
+                filter.required()
+                        .flatMap(it ->
+                                it instanceof EmailFilter.InMailbox(var id)
+                                        ? Stream.of(id)
+                                        : Stream.empty())
+                        .findFirst();
+    }
+
+    /** Each match has a copy in one of these. */
+    List<MailboxState> mailboxes() {
+        return view.readable().values().stream()
+                .filter(it -> only.map(it.id()::equals).orElse(true))
+                .toList();
+    }
+
+    private List<List<SelectedRows>> copies() {
+        return mailboxes().stream().map(it -> EmailView.copies(it, Segment::allRows)).toList();
+    }
+
+    private static Stream<SearchCriteria> textsOf(Stream<EmailFilter> conditions) {
+        return conditions.flatMap(it ->
+                it instanceof EmailFilter.Text(var wanted) ? Stream.of(wanted) : Stream.empty());
+    }
+
+    /** Comes first. Fails as {@link SearchMessages#search}. */
+    void lookUpTexts(TextAnswers answers) {
+        List<SearchCriteria> wanted = textsOf(filter.all()).distinct().toList();
+        if (wanted.size() > TextSearchLimits.TEXT_CRITERIA) {
+            throw MailboxLimit.TEXT_CRITERIA.refusal();
+        }
+        if (!wanted.isEmpty()) {
+            List<TextMatches> matches =
+                    answers.match(
+                            view.use().account(),
+                            wanted,
+                            new Candidates(copies()),
+                            view.account().seq());
+            for (int i = 0; i < wanted.size(); i++) {
+                texts.put(wanted.get(i), IdSet.of(matches.get(i).emails().stream()));
+            }
+        }
+    }
+
+    /** Reads the store, so it comes before the turn to compute. */
+    void lookUpAttachments(EmailAttachments attachments) {
+        if (filter.all().anyMatch(EmailFilter.HasAttachment.class::isInstance)) {
+            hasAttachment = attachments.among(view, ids());
+        }
+    }
+
+    private LongStream ids() {
+        return copies().stream()
+                .flatMap(List::stream)
+                .flatMapToLong(
+                        it -> it.rows().stream().mapToLong(row -> it.segment().email(row).value()));
+    }
+
+    /** By ascending id, in a list that the caller may change. */
+    List<EmailRow> matches() {
+        Optional<IdSet> possible =
+                textsOf(filter.required())
+                        .findFirst()
+                        .map(texts::get)
+                        .or(() -> only.map(_ -> IdSet.of(ids())));
+        List<EmailRow> emails =
+                view.emails(it -> possible.map(it::withEmails).orElseGet(it::allRows));
+        emails.removeIf(test(filter).negate());
+        return emails;
+    }
+
+    Predicate<EmailRow> test(EmailFilter condition) {
+        return switch (condition) {
+            case EmailFilter.Group(var operator, var conditions) ->
+                    operator.of(conditions.stream().map(it -> test(it)).toList());
+            case EmailFilter.InMailbox(var id) -> it -> it.mailboxes().contains(id);
+            case EmailFilter.InOtherThan(var ids) -> it -> !ids.containsAll(it.mailboxes());
+            case EmailFilter.ReceivedBefore(var second) -> it -> it.received() < second;
+            case EmailFilter.SmallerThan(var octets) -> it -> it.size() < octets;
+            case EmailFilter.Keyword it -> has(it);
+            case EmailFilter.HasAttachment _ -> hasAttachment;
+            case EmailFilter.Text(var wanted) -> {
+                IdSet found = Objects.requireNonNull(texts.get(wanted));
+                yield it -> found.contains(it.id().value());
+            }
+        };
+    }
+
+    private Predicate<EmailRow> has(EmailFilter.Keyword keyword) {
+        if (keyword.scope() == EmailFilter.Scope.EMAIL) {
+            return it -> it.keywords().contains(keyword.flag());
+        }
+        if (threads.size() == EmailLimits.COMPARATORS && !threads.containsKey(keyword)) {
+            throw new MailException(MailError.LIMIT, "Too many conditions on whole threads");
+        }
+        boolean isSome = keyword.scope() == EmailFilter.Scope.SOME_IN_THREAD;
+        // The threads with an email that has it; or for all in a thread, with one that lacks it.
+        IdSet deciding =
+                threads.computeIfAbsent(
+                        keyword,
+                        _ ->
+                                IdSet.of(
+                                        view.emails(Segment::allRows).stream()
+                                                .filter(it ->
+                                                        it.keywords().contains(keyword.flag())
+                                                                == isSome)
+                                                .mapToLong(it -> it.thread().value())));
+        return it -> deciding.contains(it.thread().value()) == isSome;
+    }
+}

@@ -1,0 +1,29 @@
+package io.culver.standalone.config;
+
+import io.culver.model.Network;
+import io.micronaut.context.annotation.Property;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/** JMAP's port. */
+@Singleton
+public record JmapSettings(
+        @Property(name = "culver.jmap.enabled") boolean enabled,
+        @Property(name = "culver.jmap.port") int port,
+        @Property(name = "culver.jmap.url") String url,
+        @Property(name = "culver.jmap.trusted-proxies") String trustedProxies) {
+    public List<Network> proxies() {
+        return HttpSettings.networks("culver.jmap.trusted-proxies", trustedProxies);
+    }
+
+    /** Without a slash at its end. */
+    public Optional<String> checkedUrl() {
+        if (!url.matches("|https?://[^/?#{}\\s]+(/[^?#{}\\s]*)?")) {
+            throw new ConfigurationException(
+                    "culver.jmap.url: give an address such as https://jmap.example.org, not "
+                            + url);
+        }
+        return Optional.of(url.replaceFirst("/$", "")).filter(it -> !it.isEmpty());
+    }
+}

@@ -1,0 +1,37 @@
+package io.culver.standalone.http;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One server for a class, and a new user for each test. */
+@Tag("slow")
+@Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class JmapFixture {
+    ServedApi api;
+    String root;
+    JmapUser ada;
+
+    @BeforeAll
+    void start(@TempDir Path data) throws IOException {
+        api = JmapUser.serve(data, "memory");
+        root = api.administrator("root", false, false);
+    }
+
+    @BeforeEach
+    void addUser() {
+        ada = JmapUser.add(api, root);
+    }
+
+    @AfterAll
+    void stop() {
+        api.close();
+    }
+}

@@ -1,0 +1,162 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.JmapUser.json;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JmapQueryTest extends JmapFixture {
+    /**
+     * A and B are a thread in INBOX. A is flagged, and seen only in one of its two copies. C is in
+     * Trash.
+     */
+    private List<String> fill() {
+        List<String> ids =
+                List.of(
+                        ada.append(
+                                "INBOX",
+                                "From: Zoe <a@x>\nSubject: ferry\nMessage-ID: <1@x>\nDate: 3 Jan 2026 00:00 +0000\n\nred boat\n"),
+                        ada.append(
+                                "INBOX",
+                                "From: b@x\nSubject: Re: anchor\nIn-Reply-To: <1@x>\nDate: 1 Jan 2026 00:00 +0000\n\nboat is red\n"),
+                        ada.append(
+                                "Trash",
+                                "Subject: bill\nContent-Type: application/zip\nDate: 2 Jan 2026 00:00 +0000\n\n"
+                                        + "x".repeat(500)));
+        ada.imap(
+                "SELECT INBOX",
+                "COPY 1 Archive",
+                "STORE 1 FLAGS (\\Flagged Work)",
+                "STORE 1:2 +FLAGS \\Seen");
+        return ids;
+    }
+
+    /** RFC 8620 §5.5; RFC 8621 §4.4 */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    filter: {}                                                                       | CBA
+                    filter: {inMailbox: INBOX, notKeyword: '$Seen'}                                  | A
+                    filter: {inMailboxOtherThan: [INBOX]}                                            | CA
+                    filter: {operator: 'NOT', conditions: [{hasKeyword: 'work'}, {minSize: 500}]}    | B
+                    filter: {operator: 'OR', conditions: [{from: 'zoe'}, {hasAttachment: true}]}     | CA
+                    filter: {someInThreadHaveKeyword: '$flagged', after: '2020-01-01T00:00:00Z'}     | BA
+                    filter: {noneInThreadHaveKeyword: '$seen'}                                       | C
+                    filter: {allInThreadHaveKeyword: '$seen'}                                        | ``
+                    filter: {text: 'red boat'}                                                       | BA
+                    filter: {body: '"red boat"'}                                                     | A
+                    filter: {header: ['in-reply-to']}                                                | B
+                    sort: [{property: 'subject'}]                                                    | BCA
+                    sort: [{property: 'from', isAscending: false}]                                   | ABC
+                    sort: [{property: 'sentAt', isAscending: false}]                                 | ACB
+                    sort: [{property: 'hasKeyword', keyword: '$seen'}, {property: 'size'}]           | ACB
+                    sort: [{property: 'receivedAt'}], collapseThreads: true                          | AC
+                    position: -2, limit: 1, anchorOffset: 1                                          | B
+                    position: 7                                                                      | ``
+                    anchor: FIRST, anchorOffset: -1, position: 7                                     | BA
+                    """)
+    void findsEmails(String arguments, String expected) {
+        List<String> ids = fill();
+        JsonNode result =
+                ada.call(
+                        "Email/query",
+                        arguments
+                                .replace("INBOX", ada.mailbox("INBOX").path("id").toString())
+                                .replace("FIRST", "'" + ids.getFirst() + "'"));
+        assertEquals(
+                expected.chars().mapToObj(it -> ids.get(it - 'A')).toList(),
+                JmapUser.texts(result.path("ids")));
+        assertFalse(result.has("total"));
+    }
+
+    /** RFC 8621 §2.3 */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    filter: {name: 'Z'}                        | za Zb zc zd
+                    filter: {name: 'z'}, sortAsTree: true      | zd Zb za zc
+                    filter: {name: 'z'}, filterAsTree: true    | za Zb zc
+                    filter: {hasAnyRole: false, parentId: null} | Zb zc
+                    filter: {role: 'trash'}                    | Trash
+                    """)
+    void findsMailboxes(String arguments, String names) {
+        ada.imap("CREATE zc", "CREATE Zb/za", "CREATE Sent/zd");
+        assertEquals(
+                List.of(names.split(" ", -1)),
+                ada.call(
+                                "Mailbox/get",
+                                "ids: "
+                                        + ada.call(
+                                                        "Mailbox/query",
+                                                        arguments + ", sort: [{property: 'name'}]")
+                                                .path("ids"))
+                        .findValuesAsText("name"));
+    }
+
+    /** RFC 8621 §2, §9.5 */
+    @Test
+    void aGuestSeesNothingOfOtherMailboxes() {
+        List<String> ids = fill();
+        JmapUser guest = JmapUser.add(api, root).in(ada);
+        assertEquals("accountNotFound", guest.error("Email/get", ""));
+        JsonNode alone = guest.session();
+        ada.imap(
+                "RENAME Archive Private/Team",
+                "SETACL Private/Team " + guest.name() + " lr",
+                "SETACL Trash " + guest.name() + " l");
+        assertNotEquals(alone.path("state"), guest.session().path("state"));
+        JsonNode team = guest.mailbox("Private/Team");
+        assertTrue(team.path("parentId").isNull());
+        assertEquals(json("0"), guest.mailbox("Trash").path("totalEmails"));
+        JsonNode emails = guest.call("Email/get", "").path("list");
+        assertEquals(List.of("ferry"), emails.findValuesAsText("subject"));
+        assertEquals(json("{}"), emails.at("/0/keywords"));
+        assertEquals(json("{" + team.path("id") + ": true}"), emails.at("/0/mailboxIds"));
+        assertEquals(
+                json("[" + emails.at("/0/id") + "]"),
+                guest.call("Thread/get", "").at("/list/0/emailIds"));
+        assertEquals(json("[]"), guest.call("Email/query", "filter: {text: 'anchor'}").path("ids"));
+        long shown = Long.parseLong(emails.at("/0/id").asText().substring(1));
+        assertEquals(200, api.send(guest.download("B" + shown)).status());
+        for (String it :
+                List.of(
+                        "" + (shown - 1),
+                        "" + (shown + 1),
+                        "" + (shown + 2),
+                        ids.getFirst().substring(1))) {
+            assertTrue(guest.email("M" + it, "properties: null").isMissingNode());
+            assertEquals(404, api.send(guest.download("B" + it)).status());
+        }
+        ada.imap("DELETEACL Private/Team " + guest.name());
+        assertEquals("accountNotFound", guest.error("Email/get", ""));
+        assertEquals(404, api.send(guest.download("B" + shown)).status());
+    }
+
+    /** RFC 8620 §5.2 */
+    @Test
+    void aGuestStartsAnewWhenAGroupChangesWhatTheyRead() {
+        var _ = fill();
+        JmapUser guest = JmapUser.add(api, root).in(ada);
+        api.call(root, "group add", "group", "team@example.org", "user", ada.name()).ok();
+        ada.imap("SETACL Trash " + guest.name() + " lr", "SETACL INBOX $team@example.org lr");
+        var _ = guest.session();
+        String before = guest.state();
+        api.call(root, "group add", "group", "team@example.org", "user", guest.name()).ok();
+        assertEquals(
+                "cannotCalculateChanges",
+                guest.error("Email/changes", "sinceState: '" + before + "'"));
+    }
+}
