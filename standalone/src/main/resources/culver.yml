@@ -105,10 +105,16 @@ culver:
     # One port for TLS and, from loopback only, for plain HTTP. 0 picks a free port.
     port: 1444
     # The address at which clients reach that port, such as `https://jmap.example.org`. If empty, each request's
-    # header Host names it.
+    # header Host names it, and IMAP does not offer JMAPACCESS.
     url: ""
     # Networks of reverse proxies, as in `culver.http.trusted-proxies`.
     trusted-proxies: ""
+    # Connections to one front end, but no more than fit into its heap. Each event stream takes one.
+    connections: 50000
+    # Those of one address, unless it is a trusted proxy.
+    connections-per-address: 500
+    # Recipients to which one account may send in an hour, by `culver.lmtp.relay`. Mailbox nodes read both keys. 0 turns sending off.
+    recipients-per-hour: 200
 
   pop3:
     # Whether front ends serve POP3. They listen on the address of IMAP, and take the same certificates,

@@ -24,6 +24,7 @@ import io.culver.imap.extension.i18nlevel.I18nLevelExtension;
 import io.culver.imap.extension.id.IdExtension;
 import io.culver.imap.extension.idle.IdleExtension;
 import io.culver.imap.extension.inprogress.InProgressExtension;
+import io.culver.imap.extension.jmapaccess.JmapAccessExtension;
 import io.culver.imap.extension.literal.LiteralExtension;
 import io.culver.imap.extension.messagelimit.MessageLimitExtension;
 import io.culver.imap.extension.metadata.MetadataExtension;
@@ -110,6 +111,7 @@ final class Extensions {
                 new IdExtension(),
                 new IdleExtension(),
                 new InProgressExtension(config.timeouts().progress()),
+                new JmapAccessExtension(config.jmapSession()),
                 new LiteralExtension(config.uploads().isLiteralPlus()),
                 new MessageLimitExtension(config.messageLimits()),
                 new MetadataExtension(),

@@ -29,6 +29,7 @@ import java.util.OptionalInt;
  * @param balancers networks of load balancers, which begin each connection with a PROXY header
  * @param drain how fast clients are disconnected when the front end stops
  * @param names the form of mailbox names for accounts without their own
+ * @param jmapSession the address for JMAPACCESS
  */
 public record ImapConfig(
         InetAddress bindAddress,
@@ -45,7 +46,8 @@ public record ImapConfig(
         UploadConfig uploads,
         MessageLimitConfig messageLimits,
         DrainConfig drain,
-        NameForm names) {
+        NameForm names,
+        Optional<String> jmapSession) {
 
     public ImapConfig {
         balancers = List.copyOf(balancers);
@@ -88,10 +90,15 @@ public record ImapConfig(
                 uploads,
                 messageLimits,
                 drain,
-                NameForm.STANDARD);
+                NameForm.STANDARD,
+                Optional.empty());
     }
 
     public ImapConfig with(NameForm other) {
+        return with(other, jmapSession);
+    }
+
+    public ImapConfig with(NameForm other, Optional<String> session) {
         return new ImapConfig(
                 bindAddress,
                 port,
@@ -107,6 +114,7 @@ public record ImapConfig(
                 uploads,
                 messageLimits,
                 drain,
-                other);
+                other,
+                session);
     }
 }

@@ -3,33 +3,25 @@ package io.culver.jmap;
 import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.imap.store.Account;
-import io.culver.imap.store.AccountEmails;
 import io.culver.jmap.core.RequestError;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
-import io.culver.jmap.message.EmailContents;
-import io.culver.mime.BodyLists;
-import io.culver.model.EmailId;
-import io.culver.model.Span;
-import io.culver.model.email.EmailRow;
+import io.culver.jmap.message.Blobs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sends a message or one of its parts, as a file that no browser runs. RFC 8620 §6.2 */
+/** Sends a blob, as a file that no browser runs. RFC 8620 §6.2 */
 final class BlobDownload {
     static final String PREFIX = "/jmap/download/";
 
-    private static final Pattern PATH =
-            Pattern.compile(PREFIX + "([^/]+)/B([1-9][0-9]{0,17})(?:-([1-9][0-9]{0,5}))?/(.*)");
+    private static final Pattern PATH = Pattern.compile(PREFIX + "([^/]+)/([^/]+)/(.*)");
 
     private BlobDownload() {}
 
@@ -47,32 +39,16 @@ final class BlobDownload {
         if (!type.matches("[\\w.+!#$&^-]+/[\\w.+!#$&^-]+(;[ -~]*)?")) {
             throw new RequestError(400, "type must be a media type");
         }
-        String name = URLDecoder.decode(path.group(4).replace("+", "%2B"), StandardCharsets.UTF_8);
+        String name = URLDecoder.decode(path.group(3).replace("+", "%2B"), StandardCharsets.UTF_8);
         InputStream octets =
-                open(
-                        account.emails(),
-                        new EmailId(Long.parseLong(path.group(2))),
-                        Optional.ofNullable(path.group(3)).map(Integer::valueOf));
+                new Blobs(login.own().emails().user(), Long.MAX_VALUE)
+                        .find(account.emails(), path.group(2))
+                        .orElseThrow(BlobDownload::notFound)
+                        .get();
         return Response.streamed(
                         type, out -> send(octets, out, login), rooms.beginStream(login.own().id()))
                 .asFile(name)
                 .with("Cache-Control", "private, immutable, max-age=31536000");
-    }
-
-    /** Asks for the email first, as the contents of expunged mail can still be read. */
-    private static InputStream open(AccountEmails account, EmailId id, Optional<Integer> part) {
-        List<EmailRow> found = new ArrayList<>();
-        account.emails(List.of(id), found::add);
-        EmailRow email = found.stream().findFirst().orElseThrow(BlobDownload::notFound);
-        var contents = new EmailContents(account, found);
-        return part.map(it ->
-                        contents.decoded(
-                                email,
-                                BodyLists.leaves(contents.structure(email)).stream()
-                                        .skip(it - 1L)
-                                        .findFirst()
-                                        .orElseThrow(BlobDownload::notFound)))
-                .orElseGet(() -> contents.open(email, new Span(0, email.size())));
     }
 
     private static void send(InputStream octets, OutputStream out, SharedLogin login) {

@@ -40,6 +40,8 @@ final class EventSource {
     private final List<String> types;
     private final boolean closesAfterState;
     private final Duration ping;
+    private final PersonalStates personal;
+    private boolean isFollowing;
     private final Optional<String> lastEvent;
 
     /** By the ids of the accounts. */
@@ -58,6 +60,7 @@ final class EventSource {
                 Stream.of("Mailbox", "Thread", "Email", DELIVERY)
                         .filter(it -> wanted.contains("*") || wanted.contains(it))
                         .toList();
+        personal = new PersonalStates(login, it -> wanted.contains("*") || wanted.contains(it));
         closesAfterState = parameter(request, "closeafter", "no", "state|no").equals("state");
         ping =
                 Duration.ofSeconds(
@@ -93,6 +96,7 @@ final class EventSource {
     }
 
     private void follow(OutputStream out) throws IOException, InterruptedException {
+        isFollowing = true;
         long lastSent = System.nanoTime();
         while (login.use()) {
             ObjectNode news = news();
@@ -156,10 +160,16 @@ final class EventSource {
         Optional<EmailState> before = Optional.ofNullable(states.get(id));
         AccountEmails emails = account.emails();
         try {
-            boolean hasNew = emails.refresh(before.map(EmailState::seq).orElse(ModSeq.ZERO));
+            AccountEmails.News since =
+                    emails.refresh(before.map(EmailState::seq).orElse(ModSeq.ZERO));
+            if (isFollowing && account.equals(login.own())) {
+                personal.read(
+                        since.mayHaveSettings(),
+                        (type, state) -> news.withObjectProperty(id).put(type, state));
+            }
             if (!emails.state().equals(states.put(id, emails.state()))) {
                 types.stream()
-                        .filter(it -> hasNew || !it.equals(DELIVERY))
+                        .filter(it -> since.mayHaveEmails() || !it.equals(DELIVERY))
                         .forEach(it ->
                                 news.withObjectProperty(id).put(it, emails.state().toString()));
             }

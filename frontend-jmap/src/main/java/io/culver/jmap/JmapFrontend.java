@@ -6,7 +6,6 @@ import io.culver.http.web.Request;
 import io.culver.http.web.Response;
 import io.culver.http.web.Site;
 import io.culver.imap.base.HttpLogins;
-import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.Invocations;
 import io.culver.jmap.core.JmapLimits;
@@ -14,7 +13,8 @@ import io.culver.jmap.core.RequestError;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.login.SharedLogins;
-import io.culver.jmap.mail.MailMethods;
+import io.culver.jmap.mail.ApiRequest;
+import io.culver.model.DataSize;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
@@ -43,7 +42,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
     private final SharedLogins logins;
     private final RequestRooms rooms = new RequestRooms();
     private final Optional<String> url;
-    private final Clock clock;
+    private final ApiRequest.Server server;
     private final MeterRegistry meters;
 
     /**
@@ -55,12 +54,13 @@ public final class JmapFrontend implements Site, AutoCloseable {
     public JmapFrontend(
             HttpLogins logins,
             Optional<String> url,
+            DataSize largestMessage,
             Clock clock,
             RandomGenerator random,
             MeterRegistry meters) {
         this.logins = new SharedLogins(logins, clock, random);
         this.url = url;
-        this.clock = clock;
+        server = new ApiRequest.Server(largestMessage.octets(), clock, random);
         this.meters = meters;
     }
 
@@ -112,6 +112,10 @@ public final class JmapFrontend implements Site, AutoCloseable {
         if (route.startsWith("GET " + BlobDownload.PREFIX)) {
             return BlobDownload.of(request, login, rooms);
         }
+        if (route.startsWith("POST " + BlobUpload.PREFIX)) {
+            return Response.of(
+                    201, JSON, Ijson.write(new BlobUpload(request, login, server).run(rooms)));
+        }
         Response response =
                 switch (route) {
                     case "GET /.well-known/jmap" -> {
@@ -128,11 +132,9 @@ public final class JmapFrontend implements Site, AutoCloseable {
                                     // Otherwise each stream would hold a compressor.
                                     .with("Content-Encoding", "identity");
                     default ->
-                            throw route.startsWith("POST /jmap/upload/")
-                                    ? new RequestError(403, "Accounts are read-only")
-                                    : new RequestError(
-                                            404,
-                                            "There is no such route: GET /.well-known/jmap names them");
+                            throw new RequestError(
+                                    404,
+                                    "There is no such route: GET /.well-known/jmap names them");
                 };
         return response.with("Cache-Control", "no-cache, no-store, must-revalidate");
     }
@@ -140,6 +142,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
     private ObjectNode session(Request request, SharedLogin login) {
         return SessionResource.of(
                 login,
+                server.messageOctets(),
                 url.orElseGet(() ->
                         (request.isSecure() ? "https://" : "http://")
                                 + request.header("host")
@@ -157,25 +160,18 @@ public final class JmapFrontend implements Site, AutoCloseable {
         }
         try (RequestRooms.Room room = rooms.enter(login.own().id())) {
             JsonNode calls = room.keep(() -> Ijson.read(body(request, room)));
+            var context = new ApiRequest(server, login, room);
+            JsonNode state = session(request, login).path("state");
             ObjectNode response =
-                    new Invocations(
-                                    Map.of(
-                                            SessionResource.CORE,
-                                            Map.of("Core/echo", Given::json),
-                                            MailMethods.CAPABILITY,
-                                            MailMethods.of(login.accounts(), room)),
-                                    room)
-                            .answer(calls);
-            byte[] octets =
-                    Ijson.write(
-                            response.set("sessionState", session(request, login).path("state")));
+                    new Invocations(Capabilities.of(context), room, context.chain()).answer(calls);
+            byte[] octets = Ijson.write(response.set("sessionState", state));
             login.admitted().connection().countSent(octets.length);
             return Response.of(200, JSON, octets);
         }
     }
 
     private byte[] body(Request request, RequestRooms.Room room) {
-        Instant end = clock.instant().plus(JmapLimits.BODY_TIME);
+        Instant end = server.clock().instant().plus(JmapLimits.BODY_TIME);
         var body = new ByteArrayOutputStream();
         byte[] piece = new byte[4096];
         try {
@@ -185,7 +181,7 @@ public final class JmapFrontend implements Site, AutoCloseable {
                 if (body.size() + count > JmapLimits.REQUEST_OCTETS) {
                     throw RequestError.limit("maxSizeRequest");
                 }
-                if (clock.instant().isAfter(end)) {
+                if (server.clock().instant().isAfter(end)) {
                     throw new RequestError(408, "The body has taken too long");
                 }
                 room.take(count);

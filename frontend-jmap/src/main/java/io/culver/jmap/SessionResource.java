@@ -5,8 +5,11 @@ import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.login.SharedLogin;
 import io.culver.jmap.mail.MailMethods;
+import io.culver.jmap.user.PushMethods;
+import io.culver.jmap.user.Submissions;
 import io.culver.model.MailboxName;
 import io.culver.model.email.EmailLimits;
+import java.util.TreeSet;
 import java.util.UUID;
 
 /** Describes the server and a user's accounts. RFC 8620 §2 */
@@ -18,19 +21,19 @@ final class SessionResource {
     /**
      * @param url of the server, without a slash at its end
      */
-    static ObjectNode of(SharedLogin login, String url) {
+    static ObjectNode of(SharedLogin login, long messageOctets, String url) {
         ObjectNode session = Ijson.object();
         ObjectNode capabilities = session.putObject("capabilities");
         String own = SharedLogin.idOf(login.own());
         capabilities
                 .putObject(CORE)
-                .put("maxSizeUpload", 0)
-                .put("maxConcurrentUpload", 1)
+                .put("maxSizeUpload", messageOctets)
+                .put("maxConcurrentUpload", JmapLimits.UPLOADS)
                 .put("maxSizeRequest", JmapLimits.REQUEST_OCTETS)
                 .put("maxConcurrentRequests", JmapLimits.REQUESTS)
                 .put("maxCallsInRequest", JmapLimits.CALLS)
                 .put("maxObjectsInGet", EmailLimits.OBJECTS)
-                .put("maxObjectsInSet", 0)
+                .put("maxObjectsInSet", EmailLimits.CHANGED)
                 .putArray("collationAlgorithms")
                 .add(MailMethods.COLLATION);
         capabilities.putObject(MailMethods.CAPABILITY);
@@ -40,10 +43,15 @@ final class SessionResource {
                         accounts.putObject(id)
                                 .put("name", it.ownerOf(MailboxName.INBOX))
                                 .put("isPersonal", id.equals(own))
-                                .put("isReadOnly", true)
+                                .put("isReadOnly", it.isReadOnly())
                                 .putObject("accountCapabilities")
-                                .set(MailMethods.CAPABILITY, MailMethods.capability()));
+                                .set(
+                                        MailMethods.CAPABILITY,
+                                        MailMethods.capability(
+                                                messageOctets,
+                                                id.equals(own) && !it.isReadOnly())));
         session.putObject("primaryAccounts").put(MailMethods.CAPABILITY, own);
+        addPersonal(session, login, own);
         session.put("username", login.own().identity().user().value())
                 .put("apiUrl", url + "/jmap/api")
                 .put("downloadUrl", url + "/jmap/download/{accountId}/{blobId}/{name}?type={type}")
@@ -53,5 +61,25 @@ final class SessionResource {
                         url + "/jmap/events?types={types}&closeafter={closeafter}&ping={ping}");
         return session.put(
                 "state", UUID.nameUUIDFromBytes(Ijson.write(session)).toString().substring(0, 13));
+    }
+
+    private static void addPersonal(ObjectNode session, SharedLogin login, String own) {
+        ObjectNode capabilities = session.withObjectProperty("capabilities");
+        login.offers()
+                .pushKey()
+                .ifPresent(it ->
+                        capabilities.putObject(PushMethods.VAPID).put("applicationServerKey", it));
+        for (String name : new TreeSet<>(Capabilities.personal(login).keySet())) {
+            capabilities.putObject(name);
+            session.withObjectProperty("primaryAccounts").put(name, own);
+            ObjectNode details =
+                    session.withObjectProperty("accounts")
+                            .withObjectProperty(own)
+                            .withObjectProperty("accountCapabilities")
+                            .putObject(name);
+            if (name.equals(Submissions.CAPABILITY)) {
+                details.put("maxDelayedSend", 0).putObject("submissionExtensions");
+            }
+        }
     }
 }

@@ -4,6 +4,7 @@ import io.culver.model.Address;
 import io.culver.model.Address.Group;
 import io.culver.model.Address.Mailbox;
 import io.culver.model.RawText;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -163,5 +164,25 @@ public final class AddressList {
     private boolean spend(String... texts) {
         count++;
         return count <= max && budget.takeValue(texts);
+    }
+
+    /**
+     * The address without its name, from UTF-8, and with quotes where it needs them. RFC 5322
+     * §3.4.1
+     */
+    public static String specOf(Address.Mailbox it) {
+        String local = it.local().map(RawText::octets).orElse("");
+        String quoted =
+                local.chars().anyMatch(c -> " \t()<>[]:;@\\,\"".indexOf(c) >= 0)
+                        ? '"' + local.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
+                        : local;
+        return new String(
+                (quoted
+                                + it.domain()
+                                        .filter(domain -> !domain.isEmpty())
+                                        .map(domain -> "@" + domain)
+                                        .orElse(""))
+                        .getBytes(StandardCharsets.ISO_8859_1),
+                StandardCharsets.UTF_8);
     }
 }

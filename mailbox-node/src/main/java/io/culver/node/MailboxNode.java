@@ -26,6 +26,7 @@ import io.culver.node.expiry.ExpiryTopic;
 import io.culver.node.file.FileTopic;
 import io.culver.node.group.GroupTopic;
 import io.culver.node.grpc.OperationsGrpcService;
+import io.culver.node.jmap.JmapTopic;
 import io.culver.node.lastbackup.LastBackupTopic;
 import io.culver.node.listing.ListingTopic;
 import io.culver.node.login.LoginTopic;
@@ -83,6 +84,14 @@ public final class MailboxNode implements AutoCloseable {
                             it ->
                                     new NoticeTopic(
                                             it.core, it.past.timelines(), it.settings.notices())),
+                    topic(
+                            Commands.none(),
+                            it ->
+                                    JmapTopic.of(
+                                            it.core,
+                                            it.files.files(),
+                                            it.settings.relay(),
+                                            it.settings.outside())),
                     topic(GroupTopic.COMMANDS, it -> GroupTopic.of(it.core, it.access.access())),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
@@ -296,6 +305,7 @@ public final class MailboxNode implements AutoCloseable {
     public List<ServerServiceDefinition> services() {
         var all = new ArrayList<>(core.services());
         all.add(core.serving(operations().forFrontEnds()));
+        topics.forEach(topic -> topic.userServices().forEach(it -> all.add(core.guarded(it))));
         topics.forEach(topic ->
                 topic.nodeServices().forEach(it -> all.add(core.serving(it.bindService()))));
         return all.stream().map(it -> ServerInterceptors.intercept(it, sites.roleCheck())).toList();

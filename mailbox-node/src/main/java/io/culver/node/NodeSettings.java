@@ -43,7 +43,7 @@ public record NodeSettings(
                     ThrottleLimits.STANDARD,
                     PasswordRules.STANDARD,
                     new SieveLanguage(),
-                    new RelaySetting(false),
+                    RelaySetting.NONE,
                     SiteConfig.NONE,
                     ConsoleConfig.STANDARD,
                     Optional.empty(),

@@ -59,10 +59,12 @@ final class GuardedServices {
     }
 
     List<ServerServiceDefinition> forNodes() {
-        return nodes.stream()
-                .map(service -> ServerInterceptors.intercept(service, checks))
-                .map(service -> ServerInterceptors.intercept(service, interceptors))
-                .toList();
+        return nodes.stream().map(it -> forNodes(it.bindService())).toList();
+    }
+
+    ServerServiceDefinition forNodes(ServerServiceDefinition service) {
+        return ServerInterceptors.intercept(
+                ServerInterceptors.intercept(service, checks), interceptors);
     }
 
     /**

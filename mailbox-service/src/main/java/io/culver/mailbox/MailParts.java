@@ -149,6 +149,7 @@ public record MailParts(
                         owners,
                         groups,
                         new QueryEmails(texts, sortKeys, describe, messages.order()),
+                        appends,
                         node.streaming()));
     }
 }

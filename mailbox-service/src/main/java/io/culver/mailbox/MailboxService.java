@@ -290,6 +290,11 @@ public final class MailboxService implements AutoCloseable {
         return services.asOperators(operations);
     }
 
+    /** Gives a service the checks of those in {@link #services}. */
+    public ServerServiceDefinition guarded(ServerServiceDefinition service) {
+        return services.forNodes(service);
+    }
+
     /** The accounts that other nodes take over from this one. To be called once. */
     public AccountsInUse accountsInUse() {
         return new AccountsInUse(owners, threads());

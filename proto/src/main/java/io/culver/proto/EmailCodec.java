@@ -104,6 +104,7 @@ public final class EmailCodec {
         return EmailMailboxesResponse.Counted.newBuilder()
                 .setListed(MailboxCodec.encode(it.listed()))
                 .setParentId(it.parent().map(MailboxId::value).orElse(0L))
+                .setSortOrder(it.sortOrder())
                 .setEmails(it.counts().emails())
                 .setUnreadEmails(it.counts().unreadEmails())
                 .setThreads(it.counts().threads())

@@ -15,6 +15,7 @@ import io.culver.proto.mailbox.v1.FindIndexRequest;
 import io.culver.proto.mailbox.v1.FollowRequest;
 import io.culver.proto.mailbox.v1.GrantClaims;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
+import io.culver.proto.mailbox.v1.JmapUserRequest;
 import io.culver.proto.mailbox.v1.KnownDialogueRules;
 import io.culver.proto.mailbox.v1.ListRequest;
 import io.culver.proto.mailbox.v1.ListSessionsRequest;
@@ -78,6 +79,7 @@ class ContractTest {
                     SiteKey.getDescriptor().getFile(),
                     UidlsRequest.getDescriptor().getFile(),
                     EmailStateRequest.getDescriptor().getFile(),
+                    JmapUserRequest.getDescriptor().getFile(),
                     HasRoomRequest.getDescriptor().getFile(),
                     NodeWeight.getDescriptor().getFile(),
                     PastLogins.getDescriptor().getFile(),

@@ -24,13 +24,14 @@ class ShippedTablesTest {
     /** Of the manifests, the one with the scripts for all users is shipped. */
     private static final List<String> DERIVED =
             names(
-                    "account_object, sort_keys, account_name, index_manifest, parcel, names, names/SLICE");
+                    "account_object, sort_keys, thread_link, account_name, index_manifest, parcel, names, names/SLICE");
 
     private static final List<String> LOCAL =
             names(
                     "grant_key, session_end, home, schema_version, console/ACCOUNT, file, file/SLICE, files-of CALLER",
                     "import-source, import-source/SLICE, receiver-error, receiver-error @DOMAIN, restored-XYZ, store",
                     "alarms @DOMAIN, login-link-XYZ, notice-XYZ, undelivered/SLICE, undelivered-to ACCOUNT",
+                    "push-XYZ, push-key, sent-XYZ, uploads-XYZ",
                     "task, task-NUMBER, tasks-of ACCOUNT, task-node",
                     "site, site-passes, site-left-out/PART, site-key-XYZ, site-used-XYZ, site-rescued-XYZ");
 

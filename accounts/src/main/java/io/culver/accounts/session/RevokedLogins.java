@@ -7,6 +7,7 @@ import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 
 /**
  * Ends sessions whose credential or account is no longer valid, or that the operator ends: at once
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class RevokedLogins implements AccessChange.Listener {
     private final Grants grants;
     private final OpenSessions sessions;
+    private volatile BiConsumer<AccountId, String> listener = (_, _) -> {};
 
     public RevokedLogins(Grants grants, OpenSessions sessions) {
         this.grants = grants;
@@ -35,6 +37,11 @@ public final class RevokedLogins implements AccessChange.Listener {
         end(account, credential, SessionEndReason.CREDENTIAL_REVOKED);
     }
 
+    /** The listener gets each credential whose sessions have ended, or {@link SessionEnd#ALL}. */
+    public void onEnd(BiConsumer<AccountId, String> other) {
+        listener = other;
+    }
+
     /** The number of ended sessions, and of front ends that did not respond. */
     public record Ended(int sessions, int silentFrontEnds) {}
 
@@ -53,10 +60,12 @@ public final class RevokedLogins implements AccessChange.Listener {
     private void end(AccountId account, String credential, SessionEndReason reason) {
         grants.end(account, credential);
         sessions.end(new SessionFilter.OfCredential(account, credential), reason);
+        listener.accept(account, credential);
     }
 
     private void endAll(AccountId account, SessionEndReason reason) {
         grants.end(account, SessionEnd.ALL);
         sessions.end(new SessionFilter.OfAccount(account), reason);
+        listener.accept(account, SessionEnd.ALL);
     }
 }

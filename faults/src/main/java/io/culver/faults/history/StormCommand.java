@@ -30,6 +30,9 @@ public record StormCommand(
     /** Marks a FETCH of contents that no session has read yet. */
     public static final String NEWS = "news";
 
+    /** What an email is before its creation and after its destruction. */
+    public static final String ABSENT = "absent";
+
     public StormCommand {
         uids = List.copyOf(uids);
         words = List.copyOf(words);

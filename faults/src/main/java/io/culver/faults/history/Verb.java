@@ -21,6 +21,18 @@ public enum Verb {
     CREATE,
     DELETE,
     RENAME,
+    /** A change of one email by JMAP. The words are its token and what it is to become. */
+    JMAP_SET,
+    /**
+     * A fresh read by JMAP. The words are the tokens of the client's emails, each followed by what
+     * it is.
+     */
+    JMAP_GET,
+    /**
+     * The words are the ids of the emails that differ between a fresh read and a cache that has
+     * applied the changes.
+     */
+    JMAP_CHANGES,
     /** A fault injected into the cluster, not a client's command. */
     FAULT
 }

@@ -38,6 +38,9 @@ record AssignedUids(MailboxIncarnation mailbox, List<Long> sources, List<Long> u
                     CREATE,
                     DELETE,
                     RENAME,
+                    JMAP_SET,
+                    JMAP_GET,
+                    JMAP_CHANGES,
                     FAULT ->
                     Optional.empty();
         };

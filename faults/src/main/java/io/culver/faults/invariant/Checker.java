@@ -52,6 +52,7 @@ public final class Checker {
                         new CopiesAreIdentical(tokens, verdict),
                         new MailboxNames(verdict),
                         new UserIsolation(verdict),
+                        new JmapEmails(verdict),
                         new SearchIsExact(removals, tokens, verdict),
                         new IdleNotifications(removals, pushBound, verdict),
                         new WellFormedResponses(verdict));

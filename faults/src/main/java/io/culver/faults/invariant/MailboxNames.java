@@ -51,6 +51,9 @@ final class MailboxNames implements Invariant {
                     IDLE,
                     STATUS,
                     LIST,
+                    JMAP_SET,
+                    JMAP_GET,
+                    JMAP_CHANGES,
                     FAULT -> {}
         }
     }

@@ -42,6 +42,9 @@ final class StartedRemovals implements Invariant {
                     STATUS,
                     LIST,
                     CREATE,
+                    JMAP_SET,
+                    JMAP_GET,
+                    JMAP_CHANGES,
                     FAULT -> {}
         }
     }

@@ -72,7 +72,18 @@ record FaultWindow(Event fault, List<Event> history, long next) {
     private static boolean isOperation(Event event) {
         return switch (event.verb()) {
             case APPEND, STORE, FETCH, EXPUNGE, COPY, MOVE, SEARCH, NOOP, STATUS, LIST -> true;
-            case LOGIN, SYNC, LEARN, IDLE, CREATE, DELETE, RENAME, FAULT -> false;
+            case LOGIN,
+                    SYNC,
+                    LEARN,
+                    IDLE,
+                    CREATE,
+                    DELETE,
+                    RENAME,
+                    JMAP_SET,
+                    JMAP_GET,
+                    JMAP_CHANGES,
+                    FAULT ->
+                    false;
         };
     }
 

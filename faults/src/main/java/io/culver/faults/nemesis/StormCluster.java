@@ -62,6 +62,9 @@ public final class StormCluster implements AutoCloseable {
     private final List<Integer> searchPorts = new ArrayList<>();
     private final List<Integer> imapPorts = new ArrayList<>();
 
+    /** None if there are processes of earlier versions. */
+    private final List<Integer> jmapPorts = new ArrayList<>();
+
     private Optional<PowerCutDisk> disk = Optional.empty();
     private Optional<StormBuckets> buckets = Optional.empty();
 
@@ -119,6 +122,7 @@ public final class StormCluster implements AutoCloseable {
         ports(setting.mailboxes(), mailboxPorts);
         ports(setting.searches(), searchPorts);
         ports(setting.frontends(), imapPorts);
+        ports(checkouts.isEmpty() ? setting.frontends() : 0, jmapPorts);
         if (anyNeeds(Requirement.BUCKETS)) {
             buckets = Optional.of(new StormBuckets());
         }
@@ -262,6 +266,9 @@ public final class StormCluster implements AutoCloseable {
                         KEYSPACE,
                         Math.max(1, setting.cassandras()))
                 + (checkouts.isEmpty() ? "  http: {private-targets: " + HOST + "}\n" : "")
+                + (jmapPorts.isEmpty()
+                        ? ""
+                        : "  jmap: {enabled: true, port: " + jmapPorts.get(imap) + "}\n")
                 + buckets.map(StormBuckets::configuration).orElse("");
     }
 
@@ -291,6 +298,10 @@ public final class StormCluster implements AutoCloseable {
         return imapPorts.stream()
                 .map(port -> new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), port))
                 .toList();
+    }
+
+    List<InetSocketAddress> jmapEndpoints() {
+        return jmapPorts.stream().map(it -> new InetSocketAddress(HOST, it)).toList();
     }
 
     /** The store and its version. */

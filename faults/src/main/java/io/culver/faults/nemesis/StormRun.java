@@ -53,6 +53,7 @@ public final class StormRun {
         var random = new SplittableRandom(setting.seed());
         this.setting = setting;
         storm = new Storm(setting, clock, history.andThen(this::count));
+        storm.addJmap(cluster.jmapEndpoints());
         nemesis =
                 new Nemesis(
                         new FaultContext(cluster, length, random, new Progress()), clock, history);

@@ -3,6 +3,7 @@ package io.culver.faults.storm;
 import io.culver.faults.history.Event;
 import io.culver.faults.history.StormCommand;
 import io.culver.faults.history.Verb;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -33,6 +35,7 @@ public final class Storm {
     private final Consumer<Event> history;
     private final List<UserState> users = new ArrayList<>();
     private final List<StormClient> devices = new ArrayList<>();
+    private final List<InetSocketAddress> jmap = new ArrayList<>();
     private final AtomicLong begun = new AtomicLong();
     private volatile boolean isOver;
     private volatile boolean isExtended;
@@ -49,6 +52,11 @@ public final class Storm {
         this.setting = setting;
         this.clock = clock;
         this.history = history;
+    }
+
+    /** Gives each user a JMAP client at these ports, if there are any. */
+    public void addJmap(List<InetSocketAddress> ports) {
+        jmap.addAll(ports);
     }
 
     /** Stops the load: no session begins another operation. */
@@ -90,12 +98,23 @@ public final class Storm {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             all(threads, users, this::prepare);
             long end = System.nanoTime() + setting.duration().toNanos();
-            all(threads, devices, device -> device.run(() -> mayContinue(end)));
+            List<JmapStormClient> others =
+                    users.stream()
+                            .filter(_ -> !jmap.isEmpty())
+                            .map(it ->
+                                    new JmapStormClient(
+                                            setting, jmap, it, clock, history, random.split()))
+                            .toList();
+            List<Work<BooleanSupplier>> load = new ArrayList<>();
+            devices.forEach(it -> load.add(it::run));
+            others.forEach(it -> load.add(it::run));
+            all(threads, load, it -> it.on(() -> mayContinue(end)));
             end();
             interlude.run();
             TimeUnit.NANOSECONDS.sleep(setting.settling().toNanos());
             all(threads, devices, this::converge);
             all(threads, users, this::count);
+            all(threads, others, it -> retry(it::read));
         }
     }
 

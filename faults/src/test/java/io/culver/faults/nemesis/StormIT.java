@@ -153,6 +153,7 @@ class StormIT {
         System.out.println(text);
         assertEquals(0, verdict.total(), text);
         assertEquals(EnumSet.copyOf(faults), done(events));
+        assertTrue(events.stream().anyMatch(it -> it.verb() == Verb.JMAP_SET && it.isOk()), text);
         assertTrue(report.acknowledged() > ACKNOWLEDGED, text);
     }
 

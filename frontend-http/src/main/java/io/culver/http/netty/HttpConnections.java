@@ -1,8 +1,6 @@
 package io.culver.http.netty;
 
-import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
-import io.culver.model.HeapShare;
 import io.culver.model.Network;
 import io.micronaut.http.server.netty.NettyServerCustomizer;
 import io.netty.buffer.ByteBuf;
@@ -32,10 +30,6 @@ final class HttpConnections implements NettyServerCustomizer {
 
     /** The type of a record of the handshake. RFC 8446 §5.1 */
     private static final int HANDSHAKE = 22;
-
-    /** A connection can hold a form and its buffers; all of them get a quarter of the heap. */
-    private static final int MOST =
-            Math.min(HttpLimits.CONNECTIONS, HeapShare.OF_THIS_PROCESS.entries(25, 192 * 1024));
 
     private final HttpPort.Config config;
     private final Site site;
@@ -74,8 +68,8 @@ final class HttpConnections implements NettyServerCustomizer {
                     ofAddress.computeIfPresent(
                             network, (_, others) -> others == 1 ? null : others - 1);
                 });
-        return open.size() <= MOST
-                && (count <= HttpLimits.CONNECTIONS_OF_ADDRESS || config.isProxy(peer));
+        return open.size() <= config.connections()
+                && (count <= config.connectionsOfAddress() || config.isProxy(peer));
     }
 
     /** Ends streams, too, which have no end of their own. */

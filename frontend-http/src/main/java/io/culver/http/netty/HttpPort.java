@@ -1,6 +1,8 @@
 package io.culver.http.netty;
 
+import io.culver.http.web.HttpLimits;
 import io.culver.http.web.Site;
+import io.culver.model.HeapShare;
 import io.culver.model.Network;
 import io.micronaut.context.ApplicationContext;
 import io.micronaut.http.server.netty.NettyEmbeddedServer;
@@ -39,7 +41,29 @@ public final class HttpPort implements AutoCloseable {
             InetSocketAddress address,
             Optional<Tls> tls,
             List<Network> proxies,
-            Duration patience) {
+            Duration patience,
+            int connections,
+            int connectionsOfAddress) {
+        /**
+         * With the limits of the API and the console. A connection can hold a form and its buffers;
+         * all of them get a quarter of the heap.
+         */
+        public Config(
+                InetSocketAddress address,
+                Optional<Tls> tls,
+                List<Network> proxies,
+                Duration patience) {
+            this(
+                    address,
+                    tls,
+                    proxies,
+                    patience,
+                    Math.min(
+                            HttpLimits.CONNECTIONS,
+                            HeapShare.OF_THIS_PROCESS.entries(25, 192 * 1024)),
+                    HttpLimits.CONNECTIONS_OF_ADDRESS);
+        }
+
         boolean isProxy(InetAddress peer) {
             return proxies.stream().anyMatch(it -> it.contains(peer));
         }

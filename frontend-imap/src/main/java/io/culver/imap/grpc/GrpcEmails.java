@@ -2,7 +2,9 @@ package io.culver.imap.grpc;
 
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.imap.store.AccountEmails;
+import io.culver.imap.store.EmailChanges;
 import io.culver.imap.store.OpenMailbox;
+import io.culver.imap.store.UserServices;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.ListedMailbox;
@@ -92,14 +94,30 @@ final class GrpcEmails implements AccountEmails {
     }
 
     @Override
-    public boolean refresh(ModSeq since) {
+    public AccountEmails.News refresh(ModSeq since) {
         var request =
                 EmailStateRequest.newBuilder()
                         .setAccountId(account.id())
                         .setSince(since.value())
                         .build();
-        return call(CallLimits.CALL, it -> it.state(request), EmailStateResponse::getState)
-                .getMayHaveNew();
+        EmailStateResponse now =
+                call(CallLimits.CALL, it -> it.state(request), EmailStateResponse::getState);
+        return new AccountEmails.News(now.getMayHaveNew(), now.getMayHaveSettings());
+    }
+
+    @Override
+    public EmailChanges change(Optional<String> ifInState) {
+        return new GrpcEmailChanges(account, this, ifInState);
+    }
+
+    @Override
+    public UserServices user() {
+        return new GrpcUserServices(account);
+    }
+
+    /** Absent after a change with an unknown outcome: the next call then reads the state. */
+    void setState(Optional<EmailState> reached) {
+        state = reached;
     }
 
     @Override
@@ -131,6 +149,7 @@ final class GrpcEmails implements AccountEmails {
                         listed.isSubscribed() || view.owner().isPresent(),
                         listed.rights()),
                 Optional.of(it.getParentId()).filter(id -> id != 0).map(this::mailbox),
+                it.getSortOrder(),
                 new EmailMailbox.Counts(
                         it.getEmails(),
                         it.getUnreadEmails(),
@@ -295,13 +314,16 @@ final class GrpcEmails implements AccountEmails {
         return view.toShown(NumberCodec.emailId(stored));
     }
 
-    private long stored(EmailId shown) {
+    long stored(MailboxId shown) {
+        return orForeign(() -> view.toStored(shown).value());
+    }
+
+    long stored(EmailId shown) {
         return orForeign(() -> view.toStored(shown).value());
     }
 
     private EmailSelection encode(EmailQuery query) {
-        return EmailCodec.encode(
-                query, it -> orForeign(() -> view.toStored(new MailboxId(it)).value()));
+        return EmailCodec.encode(query, it -> stored(new MailboxId(it)));
     }
 
     /** A client can name the id that would be stored as 0. */

@@ -13,6 +13,7 @@ import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
 import io.culver.model.email.ObjectChanges;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -26,8 +27,17 @@ public interface AccountEmails {
     /** The state of the last result. */
     EmailState state();
 
-    /** Reads the present state. Returns false only if no email was added after this change. */
-    boolean refresh(ModSeq since);
+    /** Each is false only if there was no such change. */
+    record News(boolean mayHaveEmails, boolean mayHaveSettings) {}
+
+    /** Reads the present state, and what has happened after this change. */
+    News refresh(ModSeq since);
+
+    /** Begins the changes of one call. Later reads include them. */
+    EmailChanges change(Optional<String> ifInState);
+
+    /** For the user's own account only. */
+    UserServices user();
 
     List<EmailMailbox> mailboxes(boolean withCounts);
 

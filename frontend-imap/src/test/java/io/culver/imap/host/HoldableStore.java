@@ -3,6 +3,7 @@ package io.culver.imap.host;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -71,6 +72,11 @@ public final class HoldableStore {
         public Map<EmailId, Octets> sortKeys(AccountId account, List<EmailId> ids) {
             read();
             return memory.sortKeys(account, ids);
+        }
+
+        @Override
+        public ThreadLinks threads() {
+            return memory.threads();
         }
 
         @Override

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.SnapshotStore;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
@@ -85,6 +86,11 @@ public final class StoreOverNetwork {
             @Override
             public Map<EmailId, Octets> sortKeys(AccountId account, List<EmailId> ids) {
                 return link.call(() -> shared.sortKeys(account, ids));
+            }
+
+            @Override
+            public ThreadLinks threads() {
+                return shared.threads();
             }
 
             @Override

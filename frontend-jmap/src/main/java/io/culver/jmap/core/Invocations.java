@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.model.MailException;
+import io.culver.model.email.SetError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -17,14 +18,18 @@ import org.slf4j.LoggerFactory;
  * @param capabilities the methods of each, by their names
  */
 public record Invocations(
-        Map<String, Map<String, Function<Given, JsonNode>>> capabilities, RequestRooms.Room room) {
+        Map<String, Map<String, Function<Given, JsonNode>>> capabilities,
+        RequestRooms.Room room,
+        CallChain chain) {
     private static final Logger log = LoggerFactory.getLogger(Invocations.class);
+    private static final String IMPLICIT = "Email/set";
 
     /** The response without its {@code sessionState}. Fails with a {@link RequestError}. */
     public ObjectNode answer(JsonNode request) {
         check(request);
         Map<String, Function<Given, JsonNode>> methods = new HashMap<>();
         for (JsonNode it : request.path("using")) {
+            chain.using.add(it.textValue());
             methods.putAll(
                     Optional.ofNullable(capabilities.get(it.textValue()))
                             .orElseThrow(() ->
@@ -34,18 +39,45 @@ public record Invocations(
         }
         ObjectNode response = Ijson.object();
         ArrayNode responses = response.putArray("methodResponses");
+        request.path("createdIds").forEachEntry(chain.created::set);
         for (JsonNode call : request.path("methodCalls")) {
-            try {
-                JsonNode result = run(methods, call, new ResultReferences(responses));
-                responses.addArray().add(call.path(0)).add(result).add(call.path(2));
-            } catch (MethodError error) {
-                responses.addArray().add("error").add(error.toJson()).add(call.path(2));
+            respond(methods, call, responses);
+            while (!chain.implicit.isEmpty()) {
+                capabilities.values().stream()
+                        .filter(it -> it.containsKey(IMPLICIT))
+                        .forEach(it ->
+                                respond(
+                                        it,
+                                        responses
+                                                .arrayNode()
+                                                .add(IMPLICIT)
+                                                .add(chain.implicit.remove())
+                                                .add(call.path(2)),
+                                        responses));
             }
         }
-        if (request.hasNonNull("createdIds")) {
-            response.set("createdIds", request.path("createdIds"));
+        return request.hasNonNull("createdIds")
+                ? response.set("createdIds", chain.created)
+                : response;
+    }
+
+    /** Any other error promises that nothing was changed. RFC 8620 §3.6.2 */
+    private void respond(
+            Map<String, Function<Given, JsonNode>> methods, JsonNode call, ArrayNode responses) {
+        chain.hasChanged = false;
+        try {
+            JsonNode result = run(methods, call, new ResultReferences(responses));
+            responses.addArray().add(call.path(0)).add(result).add(call.path(2));
+        } catch (MethodError error) {
+            responses
+                    .addArray()
+                    .add("error")
+                    .add(
+                            chain.hasChanged
+                                    ? error.toJson().put("type", "serverPartialFail")
+                                    : error.toJson())
+                    .add(call.path(2));
         }
-        return response;
     }
 
     private static void check(JsonNode request) {
@@ -85,6 +117,8 @@ public record Invocations(
         try {
             return room.keep(() ->
                     method.apply(new Given("arguments", references.resolve(call.path(1), room))));
+        } catch (SetError error) {
+            throw new MethodError(error.type(), String.valueOf(error.getMessage()));
         } catch (MailException refusal) {
             throw MethodError.of(refusal);
         } catch (MethodError error) {

@@ -12,6 +12,26 @@ public final class JmapLimits {
     public static final int CALLS = 32;
 
     /** Of one user at once. */
+    public static final int UPLOADS = 4;
+
+    /** 64 MiB at 300 kbit/s. */
+    public static final Duration UPLOAD_TIME = Duration.ofMinutes(30);
+
+    /** Of one new message. */
+    public static final int PARTS = 500;
+
+    public static final int PART_DEPTH = 20;
+
+    /**
+     * What one request may read of blobs, in largest messages: a short request can name a large
+     * blob many times.
+     */
+    public static final int BLOB_READS = 64;
+
+    /** That a user has created or changed; each is one of the account's 100 annotations. */
+    public static final int IDENTITIES = 30;
+
+    /** Of one user at once. */
     public static final int REQUESTS = 8;
 
     /** Event streams and downloads of one user at once. */

@@ -24,11 +24,8 @@ public final class MethodError extends RuntimeException {
     static MethodError of(MailException refusal) {
         String type =
                 switch (refusal.error()) {
-                    case UNAVAILABLE,
-                            OUTCOME_UNKNOWN,
-                            AUTHENTICATION_FAILED,
-                            NO_SUCH_MAILBOX,
-                            NO_SUCH_MESSAGE ->
+                    case OUTCOME_UNKNOWN -> "serverPartialFail";
+                    case UNAVAILABLE, AUTHENTICATION_FAILED, NO_SUCH_MAILBOX, NO_SUCH_MESSAGE ->
                             "serverUnavailable";
                     case NO_SUCH_ACCOUNT -> "accountNotFound";
                     case PERMISSION_DENIED -> "forbidden";
@@ -56,6 +53,10 @@ public final class MethodError extends RuntimeException {
                     ? refusal
                     : new MethodError(type, String.valueOf(refusal.getMessage()));
         }
+    }
+
+    boolean isInvalid() {
+        return type.equals("invalidArguments");
     }
 
     ObjectNode toJson() {

@@ -31,6 +31,11 @@ public final class RequestError extends RuntimeException {
         return error;
     }
 
+    public RequestError withStatus(int status) {
+        problem.put("status", status);
+        return this;
+    }
+
     public Response toResponse() {
         Response response =
                 Response.of(

@@ -25,9 +25,11 @@ public final class RequestRooms {
                             new Turns(
                                     new Semaphore(JmapLimits.REQUESTS),
                                     new Semaphore(1, true),
-                                    new Semaphore(JmapLimits.STREAMS)));
+                                    new Semaphore(JmapLimits.STREAMS),
+                                    new Semaphore(JmapLimits.UPLOADS)));
 
-    private record Turns(Semaphore requests, Semaphore large, Semaphore streams) {}
+    private record Turns(
+            Semaphore requests, Semaphore large, Semaphore streams, Semaphore uploads) {}
 
     /** Fails with a {@link RequestError} if the user has too many requests. */
     public Room enter(AccountId user) {
@@ -45,6 +47,15 @@ public final class RequestRooms {
             throw new RequestError(429, "The user has too many streams and downloads");
         }
         return () -> turns.streams.release();
+    }
+
+    /** The same for an upload. */
+    public Runnable beginUpload(AccountId user) {
+        Turns turns = users.get(user);
+        if (!turns.uploads.tryAcquire()) {
+            throw RequestError.limit("maxConcurrentUpload").withStatus(429);
+        }
+        return () -> turns.uploads.release();
     }
 
     /** What one request holds. For one thread. */

@@ -4,14 +4,17 @@ import io.culver.imap.base.HttpLogins;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.OpenLogin;
 import io.culver.imap.store.Subscription;
+import io.culver.imap.store.UserServices;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.email.ObjectIds;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -26,6 +29,7 @@ public final class SharedLogin {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile Instant used;
     private Map<String, Account> accounts = Map.of();
+    private UserServices.Offers offers = new UserServices.Offers(false, Optional.empty());
     private Instant listed = Instant.MIN;
 
     SharedLogin(HttpLogins.Admitted admitted, String name, Clock clock) {
@@ -44,9 +48,8 @@ public final class SharedLogin {
         return admitted.account();
     }
 
-    /** It survives a rename. */
     public static String idOf(Account account) {
-        return "A" + account.id().toString().replace("-", "");
+        return ObjectIds.of(account.id());
     }
 
     /** The user's own account, and then those with a mailbox that they may read, by their ids. */
@@ -57,6 +60,11 @@ public final class SharedLogin {
         return accounts;
     }
 
+    public synchronized UserServices.Offers offers() {
+        var _ = accounts();
+        return offers;
+    }
+
     /** Finds new shares at once. */
     public synchronized void listAccounts() {
         Map<String, Account> all = new LinkedHashMap<>();
@@ -65,6 +73,7 @@ public final class SharedLogin {
                 .filter(SharedLogin::isReadable)
                 .sorted(Comparator.comparing(SharedLogin::idOf))
                 .forEach(it -> all.putIfAbsent(idOf(it), it));
+        offers = own().emails().user().offers();
         accounts = all;
         listed = clock.instant();
     }

@@ -72,7 +72,11 @@ final class EmailQueries {
                                 MailError.LIMIT,
                                 "unsupportedFilter"),
                         () -> call.account().query(query, window));
-        return call.queried(page.position(), page.total(), page.ids().stream().map(ObjectIds::of));
+        return call.queried(
+                call.state(),
+                page.position(),
+                page.total(),
+                page.ids().stream().map(ObjectIds::of));
     }
 
     static JsonNode changes(MailCall call) {
@@ -104,7 +108,7 @@ final class EmailQueries {
                                         Map.Entry::getKey, it -> ObjectIds.of(it.getValue()))));
     }
 
-    private static EmailQuery parse(MailCall call) {
+    static EmailQuery parse(MailCall call) {
         EmailFilter filter =
                 new FilterTree<EmailFilter>(EmailQueries::condition, EmailFilter.Group::new)
                         .of(call.arguments());

@@ -9,7 +9,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Parses the operators of a filter. For one use. RFC 8620 §5.5 */
-final class FilterTree<T> {
+public final class FilterTree<T> {
     private final Function<Given, T> conditions;
     private final BiFunction<EmailFilter.Operator, List<T>, T> groups;
     private int count;
@@ -17,16 +17,17 @@ final class FilterTree<T> {
     /**
      * @param conditions parses one property of a condition
      */
-    FilterTree(Function<Given, T> conditions, BiFunction<EmailFilter.Operator, List<T>, T> groups) {
+    public FilterTree(
+            Function<Given, T> conditions, BiFunction<EmailFilter.Operator, List<T>, T> groups) {
         this.conditions = conditions;
         this.groups = groups;
     }
 
-    static MethodError unsupported(String reason) {
+    public static MethodError unsupported(String reason) {
         return new MethodError("unsupportedFilter", reason);
     }
 
-    T of(Given arguments) {
+    public T of(Given arguments) {
         return arguments
                 .find("filter")
                 .map(it -> parse(it, 0))

@@ -7,9 +7,15 @@ import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.MethodError;
 import io.culver.jmap.core.RequestRooms;
+import io.culver.jmap.core.SetCall;
+import io.culver.jmap.message.EmailContents;
+import io.culver.jmap.message.ReadEmail;
 import io.culver.model.MailError;
 import io.culver.model.email.EmailLimits;
+import io.culver.model.email.EmailRow;
 import io.culver.model.email.ObjectChanges;
+import io.culver.model.email.ObjectIds;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,18 +23,77 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** One call for one account, with what the standard methods have in common. RFC 8620 §5 */
-record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) {
-    static final String GET = "accountId ids properties";
-    static final String QUERY =
+public record MailCall(Given arguments, AccountEmails account, ApiRequest request) {
+    public static final String GET = "accountId ids properties";
+    public static final String QUERY =
             "accountId filter sort position anchor anchorOffset limit calculateTotal";
-    static final String QUERY_CHANGES =
+    public static final String QUERY_CHANGES =
             "accountId filter sort sinceQueryState maxChanges upToId calculateTotal";
 
-    ObjectNode response() {
+    public ObjectNode response() {
         return Ijson.object().put("accountId", arguments.get("accountId").text());
+    }
+
+    RequestRooms.Room room() {
+        return request.room();
+    }
+
+    /** Checks the arguments of a method that changes something. */
+    public void allowChange(String names) {
+        arguments.allow(names);
+        if (request.login().own().isReadOnly()) {
+            throw new MethodError("accountReadOnly", "This login may only read");
+        }
+    }
+
+    public Optional<String> ifInState() {
+        return arguments.find("ifInState").map(Given::text);
+    }
+
+    /** The response of such a method. */
+    public ObjectNode changed(Optional<String> oldState, String newState, SetCall results) {
+        return response()
+                .put("oldState", oldState.orElse(null))
+                .put("newState", newState)
+                .setAll(results.response());
+    }
+
+    /** Those that exist. */
+    public List<EmailRow> rows(List<String> ids) {
+        List<EmailRow> rows = new ArrayList<>();
+        account.emails(
+                ids.stream()
+                        .flatMap(it -> ObjectIds.email(request.chain().resolve(it)).stream())
+                        .toList(),
+                rows::add);
+        return rows;
+    }
+
+    Stream<ReadEmail> read(List<EmailRow> rows) {
+        return rows.stream()
+                .gather(Gatherers.windowFixed(EmailContents.BATCH))
+                .flatMap(some -> {
+                    var contents = new EmailContents(account, some);
+                    return some.stream().map(it -> new ReadEmail(it, contents));
+                });
+    }
+
+    /** The response of {@code /query}, from its whole result. */
+    public ObjectNode page(String state, List<String> ids) {
+        int origin = anchor().map(ids::indexOf).orElse(offset() < 0 ? ids.size() : 0);
+        if (origin < 0) {
+            throw anchorNotFound();
+        }
+        long position = Math.max(0, origin + offset());
+        return queried(
+                state,
+                position,
+                ids.size(),
+                ids.stream().skip(position).limit(limit("limit", EmailLimits.QUERIED)));
     }
 
     String state() {
@@ -40,7 +105,12 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
         return arguments
                 .find("ids")
                 .map(Given::list)
-                .map(it -> bounded(it).stream().map(Given::id).distinct().toList());
+                .map(it ->
+                        bounded(it).stream()
+                                .map(Given::id)
+                                .map(request.chain()::resolve)
+                                .distinct()
+                                .toList());
     }
 
     static <T> List<T> bounded(List<T> objects) {
@@ -51,7 +121,7 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
     }
 
     /** The requested ones of these properties, and the id. */
-    Set<String> properties(String all) {
+    public Set<String> properties(String all) {
         Set<String> wanted = new HashSet<>(arguments.names("properties", all));
         if (!Set.of(all.split(" ", -1)).containsAll(wanted)) {
             throw arguments.get("properties").invalid("some of: " + all);
@@ -62,9 +132,13 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
 
     /** The response of {@code /get}, in the order of the request. */
     ObjectNode got(Stream<ObjectNode> objects) {
+        return got(response().put("state", state()), objects);
+    }
+
+    public ObjectNode got(ObjectNode response, Stream<ObjectNode> objects) {
         Map<String, ObjectNode> found = new LinkedHashMap<>();
         objects.forEachOrdered(it -> found.put(it.path("id").textValue(), it));
-        ObjectNode response = response().put("state", state());
+
         ArrayNode list = response.putArray("list");
         ArrayNode notFound = response.putArray("notFound");
         for (String id : ids().orElseGet(() -> List.copyOf(found.keySet()))) {
@@ -84,7 +158,7 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
     }
 
     /** An argument that limits a result, but at most {@code most}. */
-    int limit(String name, int most) {
+    public int limit(String name, int most) {
         return (int)
                 Math.min(most, arguments.find(name).map(Given::unsigned).orElse(Long.MAX_VALUE));
     }
@@ -105,7 +179,7 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
     }
 
     /** The comparators of a query. */
-    List<Given> sort() {
+    public List<Given> sort() {
         List<Given> all = arguments.find("sort").map(Given::list).orElse(List.of());
         if (all.size() > EmailLimits.COMPARATORS) {
             throw new MethodError("unsupportedSort", "Too many comparators");
@@ -123,15 +197,15 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
         return all;
     }
 
-    static boolean isReverse(Given comparator) {
+    public static boolean isReverse(Given comparator) {
         return !comparator.find("isAscending").map(Given::bool).orElse(true);
     }
 
     /** The response of {@code /query}. */
-    ObjectNode queried(long position, long total, Stream<String> ids) {
+    ObjectNode queried(String state, long position, long total, Stream<String> ids) {
         ObjectNode response =
                 withTotal(total)
-                        .put("queryState", state())
+                        .put("queryState", state)
                         .put("canCalculateChanges", true)
                         .put("position", position);
         if (limit("limit", Integer.MAX_VALUE) > EmailLimits.QUERIED) {
@@ -140,13 +214,13 @@ record MailCall(Given arguments, AccountEmails account, RequestRooms.Room room) 
         return response.set("ids", Ijson.strings(ids));
     }
 
-    String sinceQueryState() {
+    public String sinceQueryState() {
         var _ = arguments.find("upToId").map(Given::id);
         return arguments.get("sinceQueryState").text();
     }
 
     /** The response of {@code /queryChanges}. */
-    ObjectNode spliced(long total, Stream<String> removed, Map<Integer, String> added) {
+    public ObjectNode spliced(long total, Stream<String> removed, Map<Integer, String> added) {
         return withTotal(total)
                 .put("oldQueryState", sinceQueryState())
                 .put("newQueryState", state())

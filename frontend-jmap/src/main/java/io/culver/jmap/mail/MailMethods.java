@@ -2,15 +2,10 @@ package io.culver.jmap.mail;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.culver.imap.store.Account;
-import io.culver.imap.store.AccountEmails;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
-import io.culver.jmap.core.MethodError;
-import io.culver.jmap.core.RequestRooms;
-import io.culver.jmap.message.EmailContents;
 import io.culver.jmap.message.EmailProperties;
-import io.culver.jmap.message.ReadEmail;
+import io.culver.jmap.message.Snippets;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
@@ -30,15 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** The methods of the capability for mail, for one request. RFC 8621 §1.3.1 */
+/** The methods of the capability for mail. RFC 8621 §1.3.1 */
 public final class MailMethods {
     public static final String CAPABILITY = "urn:ietf:params:jmap:mail";
     public static final String COLLATION = "i;unicode-casemap";
 
-    private static final Map<String, Function<MailCall, JsonNode>> METHODS =
+    public static final Map<String, Function<MailCall, JsonNode>> METHODS =
             Map.ofEntries(
                     Map.entry("Mailbox/get", MailboxObjects::get),
                     Map.entry("Mailbox/changes", it -> changes(it, ObjectChanges.Type.MAILBOX)),
@@ -46,49 +40,29 @@ public final class MailMethods {
                     Map.entry(
                             "Mailbox/queryChanges",
                             it -> new MailboxQuery(it, MailCall.QUERY_CHANGES).changes()),
-                    Map.entry("Mailbox/set", _ -> refuseChange()),
+                    Map.entry("Mailbox/set", it -> new MailboxSet(it).run()),
                     Map.entry("Thread/get", MailMethods::threads),
                     Map.entry("Thread/changes", it -> changes(it, ObjectChanges.Type.THREAD)),
                     Map.entry("Email/get", MailMethods::emails),
                     Map.entry("Email/changes", it -> changes(it, ObjectChanges.Type.EMAIL)),
                     Map.entry("Email/query", EmailQueries::query),
                     Map.entry("Email/queryChanges", EmailQueries::changes),
-                    Map.entry("Email/set", _ -> refuseChange()),
-                    Map.entry("Email/copy", _ -> refuseChange()),
-                    Map.entry("Email/import", _ -> refuseChange()));
+                    Map.entry("Email/set", EmailSet::run),
+                    Map.entry("Email/copy", EmailCreation::copy),
+                    Map.entry("Email/import", EmailCreation::importAll),
+                    Map.entry("Email/parse", BlobMethods::parse),
+                    Map.entry("SearchSnippet/get", MailMethods::snippets));
 
     private MailMethods() {}
 
-    /** The methods by their names. */
-    public static Map<String, Function<Given, JsonNode>> of(
-            Map<String, Account> accounts, RequestRooms.Room room) {
-        Map<String, AccountEmails> used = new HashMap<>();
-        Function<Given, MailCall> calls =
-                arguments ->
-                        new MailCall(
-                                arguments,
-                                used.computeIfAbsent(
-                                        arguments.get("accountId").text(),
-                                        id ->
-                                                Optional.ofNullable(accounts.get(id))
-                                                        .orElseThrow(() ->
-                                                                new MethodError(
-                                                                        "accountNotFound",
-                                                                        "The session has no such account"))
-                                                        .emails()),
-                                room);
-        return METHODS.entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, it -> calls.andThen(it.getValue())));
-    }
-
     /** What the session says of each account. */
-    public static JsonNode capability() {
+    public static JsonNode capability(long messageOctets, boolean mayCreate) {
         return Ijson.object()
-                .putNull("maxMailboxesPerEmail")
+                .put("maxMailboxesPerEmail", EmailLimits.MAILBOXES)
                 .put("maxMailboxDepth", MailboxName.MAX_LEVELS)
                 .put("maxSizeMailboxName", MailboxName.MAX_LEVEL_OCTETS)
-                .put("maxSizeAttachmentsPerEmail", 0)
-                .put("mayCreateTopLevelMailbox", false)
+                .put("maxSizeAttachmentsPerEmail", messageOctets * 7 / 10) // base64 takes the rest
+                .put("mayCreateTopLevelMailbox", mayCreate)
                 .set(
                         "emailQuerySortOptions",
                         Ijson.strings(
@@ -98,29 +72,36 @@ public final class MailMethods {
                                         .sorted()));
     }
 
-    private static JsonNode refuseChange() {
-        throw new MethodError("accountReadOnly", "Mail is changed by IMAP");
-    }
-
     private static JsonNode emails(MailCall call) {
         call.arguments().allow(MailCall.GET + " " + EmailProperties.ARGUMENTS);
-        var properties = new EmailProperties(call.arguments(), call.room());
+        var properties = new EmailProperties(call.arguments(), true, call.room());
         return call.got(
-                rows(
-                                call,
-                                call.ids()
-                                        .map(ids ->
-                                                ids.stream()
-                                                        .flatMap(it -> ObjectIds.email(it).stream())
-                                                        .toList())
-                                        .orElseGet(() -> all(call, false)))
-                        .stream()
-                        .gather(Gatherers.windowFixed(EmailContents.BATCH))
-                        .flatMap(some -> {
-                            var contents = new EmailContents(call.account(), some);
-                            return some.stream()
-                                    .map(it -> properties.of(new ReadEmail(it, contents)));
-                        }));
+                call.read(call.ids().map(call::rows).orElseGet(() -> rows(call, all(call, false))))
+                        .map(properties::of));
+    }
+
+    /** RFC 8621 §5.1 */
+    private static JsonNode snippets(MailCall call) {
+        call.arguments().allow("accountId filter emailIds");
+        var snippets = new Snippets(EmailQueries.parse(call).filter());
+        List<String> ids =
+                new ArrayList<>(
+                        MailCall.bounded(call.arguments().get("emailIds").list()).stream()
+                                .map(Given::id)
+                                .map(call.request().chain()::resolve)
+                                .distinct()
+                                .toList());
+        List<EmailRow> rows = call.rows(ids);
+        ids.removeAll(rows.stream().map(it -> ObjectIds.of(it.id())).collect(Collectors.toSet()));
+        return call.response()
+                .<ObjectNode>set(
+                        "list",
+                        Ijson.array(
+                                call.read(rows)
+                                        .map(it ->
+                                                call.room()
+                                                        .keep(() -> snippets.of(it, call.room())))))
+                .set("notFound", Ijson.texts(ids));
     }
 
     private static List<EmailRow> rows(MailCall call, List<EmailId> ids) {

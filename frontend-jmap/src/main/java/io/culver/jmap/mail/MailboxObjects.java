@@ -5,14 +5,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.model.ListedMailbox;
 import io.culver.model.Right;
+import io.culver.model.Rights;
 import io.culver.model.email.EmailMailbox;
 import io.culver.model.email.ObjectIds;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Mailboxes as JSON, and {@code Mailbox/get}. RFC 8621 §2 */
@@ -20,17 +23,28 @@ final class MailboxObjects {
     static final List<String> COUNTS =
             List.of("totalEmails", "unreadEmails", "totalThreads", "unreadThreads");
 
-    /** All are false, as accounts are read-only. */
-    private static final List<String> CHANGES =
-            List.of(
-                    "mayAddItems",
-                    "mayRemoveItems",
-                    "maySetSeen",
-                    "maySetKeywords",
-                    "mayCreateChild",
-                    "mayRename",
-                    "mayDelete",
-                    "maySubmit");
+    /** The rights of IMAP that each needs. */
+    private static final Map<String, Rights> RIGHTS =
+            new TreeMap<>(
+                    Map.of(
+                            "mayReadItems",
+                            Rights.parse("lr"),
+                            "mayAddItems",
+                            Rights.parse("i"),
+                            "mayRemoveItems",
+                            Rights.parse("te"),
+                            "maySetSeen",
+                            Rights.parse("s"),
+                            "maySetKeywords",
+                            Rights.parse("w"),
+                            "mayCreateChild",
+                            Rights.parse("k"),
+                            "mayRename",
+                            Rights.parse("x"),
+                            "mayDelete",
+                            Rights.parse("x"),
+                            "maySubmit",
+                            Rights.parse("p")));
 
     private MailboxObjects() {}
 
@@ -52,7 +66,13 @@ final class MailboxObjects {
         Set<String> roles = new HashSet<>();
         return call.account().mailboxes(withCounts).stream()
                 .sorted(Comparator.comparingLong(it -> it.id().value()))
-                .map(it -> call.room().take(of(it, role(it.listed()).filter(roles::add))))
+                .map(it ->
+                        call.room()
+                                .take(
+                                        of(
+                                                it,
+                                                role(it.listed()).filter(roles::add),
+                                                call.request().login().own().isReadOnly())))
                 .toList();
     }
 
@@ -63,7 +83,7 @@ final class MailboxObjects {
     }
 
     /** A mailbox whose parent is hidden has its whole path as its name, so that siblings differ. */
-    private static ObjectNode of(EmailMailbox it, Optional<String> role) {
+    private static ObjectNode of(EmailMailbox it, Optional<String> role, boolean isReadOnly) {
         ListedMailbox listed = it.listed();
         ObjectNode json =
                 Ijson.object()
@@ -76,16 +96,19 @@ final class MailboxObjects {
                                                 : listed.name().value()))
                         .put("parentId", it.parent().map(ObjectIds::of).orElse(null))
                         .put("role", role.orElse(null))
-                        .put("sortOrder", 0)
+                        .put("sortOrder", it.sortOrder())
                         .put("isSubscribed", listed.isSubscribed())
                         .put("totalEmails", it.counts().emails())
                         .put("unreadEmails", it.counts().unreadEmails())
                         .put("totalThreads", it.counts().threads())
                         .put("unreadThreads", it.counts().unreadThreads());
-        ObjectNode rights =
-                json.putObject("myRights")
-                        .put("mayReadItems", listed.rights().contains(Right.READ));
-        CHANGES.forEach(right -> rights.put(right, false));
+        ObjectNode rights = json.putObject("myRights");
+        RIGHTS.forEach((name, needed) ->
+                rights.put(
+                        name,
+                        listed.rights().all().containsAll(needed.all())
+                                && (!isReadOnly || needed.contains(Right.READ))
+                                && !(listed.name().isInbox() && needed.contains(Right.DELETE))));
         return json;
     }
 }

@@ -110,20 +110,11 @@ final class MailboxQuery {
 
     JsonNode page() {
         List<String> ids = result(MailboxObjects.all(call, false));
-        int origin = call.anchor().map(ids::indexOf).orElse(call.offset() < 0 ? ids.size() : 0);
-        if (origin < 0) {
-            throw MailCall.anchorNotFound();
-        }
-        long position = Math.max(0, origin + call.offset());
-        return call.queried(
-                position,
-                ids.size(),
-                ids.stream().skip(position).limit(call.limit("limit", EmailLimits.QUERIED)));
+        return call.page(call.state(), ids);
     }
 
     /**
-     * A renamed mailbox updates all below it; one that a filter now excludes does not, so then all
-     * are replaced.
+     * In a tree, a change of one mailbox can move or exclude those below it, so all are replaced.
      */
     JsonNode changes() {
         List<ObjectNode> all = MailboxObjects.all(call, false);
@@ -141,7 +132,7 @@ final class MailboxQuery {
         Set<String> created = named(changes.created());
         Set<String> removed = named(changes.destroyed());
         removed.addAll(
-                call.arguments().has("filterAsTree")
+                call.arguments().has("filterAsTree") || call.arguments().has("sortAsTree")
                         ? all.stream()
                                 .map(MailboxQuery::id)
                                 .filter(it -> !created.contains(it))

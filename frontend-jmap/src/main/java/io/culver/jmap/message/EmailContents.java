@@ -12,7 +12,7 @@ import io.culver.model.MetaPart;
 import io.culver.model.PartialMeta;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
-import java.io.ByteArrayInputStream;
+import io.culver.model.email.Piecewise;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -78,32 +78,7 @@ public final class EmailContents {
 
     /** Reads a span as the caller takes it. */
     public InputStream open(EmailRow email, Span span) {
-        return new InputStream() {
-            private long next = span.offset();
-            private ByteArrayInputStream window = new ByteArrayInputStream(new byte[0]);
-
-            private ByteArrayInputStream filled() {
-                if (window.available() == 0 && next < span.end()) {
-                    window =
-                            new ByteArrayInputStream(
-                                    octets(
-                                            email,
-                                            new Span(next, Math.min(WINDOW, span.end() - next))));
-                    next += WINDOW;
-                }
-                return window;
-            }
-
-            @Override
-            public int read() {
-                return filled().read();
-            }
-
-            @Override
-            public int read(byte[] target, int offset, int length) {
-                return length == 0 ? 0 : filled().read(target, offset, length);
-            }
-        };
+        return Piecewise.of(span, WINDOW, it -> octets(email, it));
     }
 
     byte[] octets(EmailRow email, Span span) {

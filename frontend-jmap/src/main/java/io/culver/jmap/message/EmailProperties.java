@@ -3,11 +3,13 @@ package io.culver.jmap.message;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.LongNode;
+import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
+import io.culver.model.email.EmailRow;
 import io.culver.model.email.ObjectIds;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -21,8 +23,8 @@ public final class EmailProperties {
     public static final String ARGUMENTS =
             "bodyProperties fetchTextBodyValues fetchHTMLBodyValues fetchAllBodyValues maxBodyValueBytes";
 
-    private static final String DEFAULTS =
-            "blobId threadId mailboxIds keywords size receivedAt messageId inReplyTo references sender from to cc bcc"
+    private static final String OF_MESSAGE =
+            "messageId inReplyTo references sender from to cc bcc"
                     + " replyTo subject sentAt hasAttachment preview bodyValues textBody htmlBody attachments";
 
     private final RequestRooms.Room room;
@@ -31,7 +33,7 @@ public final class EmailProperties {
     private final Map<String, Function<ReadEmail, JsonNode>> wanted = new LinkedHashMap<>();
 
     /** Fails with {@code invalidArguments}. */
-    public EmailProperties(Given arguments, RequestRooms.Room room) {
+    public EmailProperties(Given arguments, boolean isStored, RequestRooms.Room room) {
         this.room = room;
         parts = new PartProperties(arguments, room);
         values =
@@ -41,7 +43,16 @@ public final class EmailProperties {
                         arguments.has("fetchAllBodyValues"),
                         arguments.find("maxBodyValueBytes").map(Given::unsigned).orElse(0L),
                         room);
-        Stream.concat(Stream.of("id"), arguments.names("properties", DEFAULTS).stream())
+        Stream.concat(
+                        Stream.of("id").filter(_ -> isStored),
+                        arguments
+                                .names(
+                                        "properties",
+                                        (isStored
+                                                        ? "blobId threadId mailboxIds keywords size receivedAt "
+                                                        : "")
+                                                + OF_MESSAGE)
+                                .stream())
                 .forEach(it -> wanted.put(it, property(it)));
     }
 
@@ -55,21 +66,14 @@ public final class EmailProperties {
 
     private Function<ReadEmail, JsonNode> property(String name) {
         return switch (name) {
-            case "id" -> it -> TextNode.valueOf(ObjectIds.of(it.row().id()));
+            case "id" -> stored(it -> TextNode.valueOf(ObjectIds.of(it.id())));
             case "blobId" -> it -> TextNode.valueOf(it.blobId());
-            case "threadId" -> it -> TextNode.valueOf(ObjectIds.of(it.row().thread()));
-            case "mailboxIds" -> it -> set(it.row().mailboxes().stream().map(ObjectIds::of));
-            case "keywords" -> it -> set(EmailKeywords.of(it.row().keywords()));
-            case "size" -> it -> LongNode.valueOf(it.row().size());
+            case "threadId" -> stored(it -> TextNode.valueOf(ObjectIds.of(it.thread())));
+            case "mailboxIds" -> stored(it -> set(it.mailboxes().stream().map(ObjectIds::of)));
+            case "keywords" -> stored(it -> set(EmailKeywords.of(it.keywords())));
+            case "size" -> it -> LongNode.valueOf(it.messageSize());
             case "receivedAt" ->
-                    it -> TextNode.valueOf(Instant.ofEpochSecond(it.row().received()).toString());
-            case "messageId" -> field("header:Message-ID:asMessageIds");
-            case "inReplyTo" -> field("header:In-Reply-To:asMessageIds");
-            case "references" -> field("header:References:asMessageIds");
-            case "sender", "from", "to", "cc", "bcc" -> field("header:" + name + ":asAddresses");
-            case "replyTo" -> field("header:Reply-To:asAddresses");
-            case "subject" -> field("header:Subject:asText");
-            case "sentAt" -> field("header:Date:asDate");
+                    stored(it -> TextNode.valueOf(Instant.ofEpochSecond(it.received()).toString()));
             case "preview" -> it -> Ijson.text(Optional.of(it.preview()));
             case "hasAttachment" -> it -> BooleanNode.valueOf(it.lists().hasAttachment());
             case "bodyStructure" -> it -> parts.of(it, it.structure());
@@ -77,7 +81,7 @@ public final class EmailProperties {
             case "htmlBody" -> it -> parts.of(it, it.lists().html());
             case "attachments" -> it -> parts.of(it, it.lists().attachments());
             case "bodyValues" -> values::of;
-            default -> field(name);
+            default -> field(HeaderName.spelledOut(name));
         };
     }
 
@@ -89,5 +93,9 @@ public final class EmailProperties {
         ObjectNode set = Ijson.object();
         keys.forEach(it -> set.put(it, true));
         return set;
+    }
+
+    private static Function<ReadEmail, JsonNode> stored(Function<EmailRow, JsonNode> value) {
+        return it -> it.row().map(value).orElse(NullNode.instance);
     }
 }

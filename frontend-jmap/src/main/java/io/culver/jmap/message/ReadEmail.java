@@ -3,12 +3,15 @@ package io.culver.jmap.message;
 import io.culver.jmap.core.RequestRooms;
 import io.culver.mime.BodyLists;
 import io.culver.mime.MimeLimits;
+import io.culver.mime.ParsedMessage;
 import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.Octets;
+import io.culver.model.PartialMeta;
 import io.culver.model.RawText;
 import io.culver.model.Span;
 import io.culver.model.email.EmailRow;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -17,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,28 +34,64 @@ public final class ReadEmail {
     private static final Pattern BASE64_END =
             Pattern.compile("[A-Za-z0-9+/]\\r\\n[A-Za-z0-9+/]+(={0,2})(\\r\\n)*\\z");
 
-    private final EmailRow row;
-    private final EmailContents contents;
+    private final Optional<EmailRow> row;
+    private final String blobId;
+    private final long size;
+    private final Supplier<PartialMeta> meta;
+    private final Function<Span, InputStream> octets;
     private final Map<Span, List<WrittenField>> headers = new HashMap<>();
     private final Map<Span, Long> sizes = new HashMap<>();
     private final Map<Span, String> partIds = new HashMap<>();
     private @Nullable BodyLists lists;
 
     public ReadEmail(EmailRow row, EmailContents contents) {
-        this.row = row;
-        this.contents = contents;
+        this.row = Optional.of(row);
+        blobId = Blobs.idOf(row.id());
+        size = row.size();
+        meta = () -> contents.meta(row);
+        octets = it -> contents.open(row, it);
     }
 
-    EmailRow row() {
+    /** A message that is in no mailbox. RFC 8621 §4.9 */
+    public ReadEmail(String blobId, byte[] message) {
+        ParsedMessage parsed = Blobs.parse(new ByteArrayInputStream(message));
+        var known =
+                new PartialMeta(
+                        Optional.empty(),
+                        Optional.of(parsed.structure()),
+                        Optional.empty(),
+                        parsed.preview(),
+                        Optional.empty(),
+                        Optional.empty());
+        this.blobId = blobId;
+        row = Optional.empty();
+        size = message.length;
+        meta = () -> known;
+        octets = it -> new ByteArrayInputStream(message, (int) it.offset(), (int) it.length());
+    }
+
+    Optional<EmailRow> row() {
         return row;
     }
 
+    long messageSize() {
+        return size;
+    }
+
     BodyPart structure() {
-        return contents.structure(row);
+        return meta.get().structure().orElseThrow();
     }
 
     String preview() {
-        return contents.meta(row).preview();
+        return meta.get().preview();
+    }
+
+    InputStream open(Span span) {
+        return octets.apply(span);
+    }
+
+    private byte[] read(Span span) {
+        return Blobs.read(open(span), (int) span.length());
     }
 
     BodyLists lists() {
@@ -61,7 +102,7 @@ public final class ReadEmail {
     }
 
     String blobId() {
-        return "B" + row.id().value();
+        return blobId;
     }
 
     /** Counts the parts that are no multiparts from 1. */
@@ -84,17 +125,16 @@ public final class ReadEmail {
                     long length = Math.min(span.length(), MimeLimits.HEADER_OCTETS_MAX);
                     room.take(length);
                     return WrittenField.allOf(
-                            contents.meta(row)
+                            meta.get()
                                     .header()
                                     .filter(_ -> span.equals(structure().header()))
                                     .map(Octets::shared)
-                                    .orElseGet(() ->
-                                            contents.octets(row, new Span(span.offset(), length))));
+                                    .orElseGet(() -> read(new Span(span.offset(), length))));
                 });
     }
 
     InputStream decoded(BodyPart part) {
-        return contents.decoded(row, part);
+        return EmailContents.encoding(part).decode(open(part.body()));
     }
 
     /** The octets that a download of the part has. */
@@ -117,8 +157,7 @@ public final class ReadEmail {
         long characters = part.body().length() - 2 * leaf.lines();
         Matcher end =
                 BASE64_END.matcher(
-                        RawText.of(contents.octets(row, new Span(part.body().end() - 128, 128)))
-                                .octets());
+                        RawText.of(read(new Span(part.body().end() - 128, 128))).octets());
         return characters % 4 == 0 && end.find()
                 ? Optional.of(characters / 4 * 3 - end.group(1).length())
                 : Optional.empty();

@@ -30,7 +30,6 @@ record WrittenField(String name, RawText value) {
                     "(?<![^ \\t])=\\?([^?\\s*]++)(?:\\*[^?\\s]*+)?\\?(?:[bB]\\?[A-Za-z0-9+/]*+=*+|[qQ]\\?[^?\\s]*+)\\?=(?![^ \\t])");
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
-    private static final Pattern SPECIAL = Pattern.compile("[ \\t()<>\\[\\]:;@\\\\,\"]");
 
     static List<WrittenField> allOf(byte[] header) {
         List<WrittenField> fields = new ArrayList<>();
@@ -117,22 +116,9 @@ record WrittenField(String name, RawText value) {
     }
 
     private static ObjectNode address(Address.Mailbox it) {
-        String local = it.local().map(RawText::octets).orElse("");
-        String quoted =
-                SPECIAL.matcher(local).find()
-                        ? '"' + local.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
-                        : local;
         return Ijson.object()
                 .<ObjectNode>set("name", displayName(it.name()))
-                .put(
-                        "email",
-                        Ijson.clean(
-                                utf8(
-                                        quoted
-                                                + it.domain()
-                                                        .filter(domain -> !domain.isEmpty())
-                                                        .map(domain -> "@" + domain)
-                                                        .orElse(""))));
+                .put("email", Ijson.clean(AddressList.specOf(it)));
     }
 
     // Deviates from RFC 2047 §5: words in quotes are decoded, too, as many programs write them.

@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -86,8 +87,20 @@ final class SmtpConnection extends SMTPTransport {
      */
     synchronized void begin(
             String sender, String recipient, boolean isEightBit, boolean hasUtf8Header) {
+        from(sender, List.of(recipient), isEightBit, hasUtf8Header);
+        to(recipient);
+    }
+
+    /** The first half of {@link #begin}. */
+    synchronized void from(
+            String sender, List<String> recipients, boolean isEightBit, boolean hasUtf8Header) {
         String from = SmtpAddresses.withAsciiDomain(sender);
-        String to = SmtpAddresses.withAsciiDomain(recipient);
+        String to =
+                recipients.stream()
+                        .map(SmtpAddresses::withAsciiDomain)
+                        .filter(it -> !SmtpAddresses.isAscii(it))
+                        .findFirst()
+                        .orElse("");
         boolean needsUtf8 = !SmtpAddresses.isAscii(from + to);
         if (needsUtf8 && !supportsExtension("SMTPUTF8")) {
             throw new MailException(
@@ -106,7 +119,10 @@ final class SmtpConnection extends SMTPTransport {
                                 ? " SMTPUTF8"
                                 : ""));
         isInTransaction = true;
-        command("RCPT TO:<%s>".formatted(to));
+    }
+
+    synchronized void to(String recipient) {
+        command("RCPT TO:<%s>".formatted(SmtpAddresses.withAsciiDomain(recipient)));
     }
 
     private void command(String line) {

@@ -17,5 +17,14 @@ public final class EmailLimits {
     /** Comparators of one query. */
     public static final int COMPARATORS = 16;
 
+    /** Objects that one call changes. */
+    public static final int CHANGED = 500;
+
+    /**
+     * Mailboxes of an email, and mailboxes that swap names: each takes up to three of a commit's 64
+     * entries.
+     */
+    public static final int MAILBOXES = 20;
+
     private EmailLimits() {}
 }

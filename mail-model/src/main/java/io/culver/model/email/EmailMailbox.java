@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * @param parent absent at the top, and if the user may not know it
  */
-public record EmailMailbox(ListedMailbox listed, Optional<MailboxId> parent, Counts counts) {
+public record EmailMailbox(
+        ListedMailbox listed, Optional<MailboxId> parent, int sortOrder, Counts counts) {
     /** Of the emails that the user may read. */
     public record Counts(long emails, long unreadEmails, long threads, long unreadThreads) {
         public static final Counts NONE = new Counts(0, 0, 0, 0);

@@ -21,17 +21,14 @@ public record EmailRow(
         Flags keywords,
         long size,
         long received) {
-    /**
-     * With a further copy. It is seen if all copies are, and has each other keyword of any copy.
-     */
+    /** With a further copy. */
     public EmailRow plus(EmailRow copy) {
-        Flags all = keywords.plus(copy.keywords);
-        boolean isSeen = keywords.contains(Flag.SEEN) && copy.keywords.contains(Flag.SEEN);
+
         return new EmailRow(
                 id,
                 thread,
                 Stream.concat(mailboxes.stream(), copy.mailboxes.stream()).distinct().toList(),
-                isSeen ? all : all.minus(Flags.of(Flag.SEEN)),
+                merged(keywords, copy.keywords),
                 size,
                 received);
     }
@@ -39,5 +36,13 @@ public record EmailRow(
     /** RFC 8621 §2 */
     public boolean isUnread() {
         return !keywords.contains(Flag.SEEN) && !keywords.contains(Flag.DRAFT);
+    }
+
+    /** An email is seen if all its copies are, and has each other keyword of any copy. */
+    public static Flags merged(Flags one, Flags other) {
+        Flags all = one.plus(other);
+        return one.contains(Flag.SEEN) && other.contains(Flag.SEEN)
+                ? all
+                : all.minus(Flags.of(Flag.SEEN));
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.model.email;
 
+import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
 import io.culver.model.ThreadId;
@@ -22,6 +23,11 @@ public final class ObjectIds {
     private static final Pattern THREAD = Pattern.compile("T([0-9a-f]{16})");
 
     private ObjectIds() {}
+
+    /** It survives a rename. */
+    public static String of(AccountId account) {
+        return "A" + account.toString().replace("-", "");
+    }
 
     public static String of(MailboxId mailbox) {
         return "F" + mailbox.value();

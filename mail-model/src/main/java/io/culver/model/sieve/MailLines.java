@@ -60,7 +60,7 @@ public final class MailLines {
     }
 
     /** Breaks long lines before spaces. */
-    private static String folded(String name, String value) {
+    public static String folded(String name, String value) {
         var field = new StringBuilder(name).append(": ");
         int lineStart = 0;
         for (String word : BEFORE_SPACES.split(value, -1)) {
@@ -73,7 +73,7 @@ public final class MailLines {
     }
 
     /** Encoded words that are valid in phrases, too. RFC 2047 §4.2, §5 */
-    private static String encoded(String name, String text) {
+    public static String encoded(String name, String text) {
         var words = new StringBuilder(WORD_START);
         int column = name.length() + ": ".length() + WORD_START.length();
         for (int point : text.codePoints().toArray()) {

@@ -2,6 +2,7 @@ package io.culver.node.api;
 
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -59,6 +60,11 @@ public final class Table<T extends Record> {
         this.registry = registry;
         this.section = section;
         this.type = type;
+    }
+
+    /** The section that has an account's row, one of 4,096. */
+    public static String sectionOf(String prefix, AccountId account) {
+        return prefix + account.toString().substring(0, 3);
     }
 
     public Optional<T> find(String name) {

@@ -2,6 +2,7 @@ package io.culver.node.api;
 
 import io.culver.mailbox.round.Round;
 import io.grpc.BindableService;
+import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
 /**
@@ -16,6 +17,11 @@ public interface Topic {
 
     /** Further gRPC services for other mailbox nodes. */
     default List<BindableService> nodeServices() {
+        return List.of();
+    }
+
+    /** Further gRPC services for front ends, which need the grant of a login. */
+    default List<ServerServiceDefinition> userServices() {
         return List.of();
     }
 

@@ -8,9 +8,11 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -37,7 +39,7 @@ import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.HttpHost;
 import org.apache.hc.core5.http.config.Http1Config;
-import org.apache.hc.core5.http.io.entity.StringEntity;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 
 /**
@@ -109,10 +111,14 @@ final class Poster implements AutoCloseable {
 
     /** The result is absent after a status 2xx. It never has text of the response. */
     Optional<Refusal> post(URI address, SignedCall call) {
+        return post(address, call.headers(), call.body().getBytes(StandardCharsets.UTF_8));
+    }
+
+    Optional<Refusal> post(URI address, Map<String, String> headers, byte[] body) {
         var request = new HttpPost(address);
-        call.headers().forEach(request::setHeader);
+        headers.forEach(request::setHeader);
         request.setHeader(HttpHeaders.USER_AGENT, "Culver");
-        request.setEntity(new StringEntity(call.body(), ContentType.APPLICATION_JSON));
+        request.setEntity(new ByteArrayEntity(body, ContentType.APPLICATION_JSON));
         Future<Optional<Refusal>> response =
                 threads.submit(() -> exchange(HttpHost.create(address), request));
         try {

@@ -9,6 +9,7 @@ import io.culver.node.event.feed.EventCaller;
 import io.culver.node.event.feed.EventLimits;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.util.HashMap;
@@ -18,8 +19,11 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutorService;
 import javax.net.ssl.SSLContext;
 
-/** Calls the addresses of receivers. Its clients are made when they are first needed. */
-final class Webhooks implements EventCaller {
+/**
+ * Calls the addresses of receivers, or of push services. Its clients are made when they are first
+ * needed.
+ */
+public final class Webhooks implements EventCaller {
     private final OutsideAddresses outside;
     private final ExecutorService threads;
     private final Clock clock;
@@ -29,14 +33,14 @@ final class Webhooks implements EventCaller {
 
     private boolean isClosed;
 
-    Webhooks(OutsideAddresses outside, ExecutorService threads, Clock clock) {
+    public Webhooks(OutsideAddresses outside, ExecutorService threads, Clock clock) {
         this.outside = outside;
         this.threads = threads;
         this.clock = clock;
     }
 
     /** Refuses an address early that could not be called now. Each connection is checked again. */
-    void requireAllowed(URI address) {
+    public void requireAllowed(URI address) {
         try {
             var _ = new AllowedHosts(outside, hasTls(address)).resolve(address.getHost());
         } catch (UnknownHostException _) {
@@ -60,8 +64,15 @@ final class Webhooks implements EventCaller {
     }
 
     Optional<Refusal> post(EventReceiver receiver, SignedCall call) {
-        URI address = receiver.address().orElseThrow();
-        Optional<Refusal> refusal = poster(hasTls(address)).post(address, call);
+        return post(
+                receiver.address().orElseThrow(),
+                call.headers(),
+                call.body().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** As {@link #call}, with any body. */
+    public Optional<Refusal> post(URI address, Map<String, String> headers, byte[] body) {
+        Optional<Refusal> refusal = poster(hasTls(address)).post(address, headers, body);
         if (refusal.isPresent()) {
             requireOpen(); // then it is not the receiver's fault
         }

@@ -3,8 +3,10 @@ package io.culver.node.file;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.DomainName;
 import io.culver.model.MailError;
@@ -58,6 +60,7 @@ public final class ChunkedFiles implements StoredFiles {
     public record Owned(List<String> files) {}
 
     private static final String OWNED = "list";
+    private static final String UPLOADER = "upload of ";
 
     private final Registry registry;
     private final SlicedTable<Row> rows;
@@ -83,15 +86,44 @@ public final class ChunkedFiles implements StoredFiles {
         }
         long used =
                 own.stream().mapToLong(it -> (long) it.chunks() * FileLimits.CHUNK_OCTETS).sum();
-        byte[] key = new byte[32];
-        random.nextBytes(key);
-        var cipher = new FileCipher(new StoredFile(HexFormat.of().formatHex(key)));
         return new ChunkWriter(
-                cipher,
+                newCipher(),
                 owner.key(),
                 LogText.of(name, FileLimits.NAME_LENGTH),
                 List.copyOf(domains),
                 FileLimits.OCTETS - used);
+    }
+
+    private FileCipher newCipher() {
+        byte[] key = new byte[32];
+        random.nextBytes(key);
+        return new FileCipher(new StoredFile(HexFormat.of().formatHex(key)));
+    }
+
+    /** A file that {@link UploadedBlobs} lists. */
+    Writer createUpload(AccountId user) {
+        return new ChunkWriter(
+                newCipher(),
+                UPLOADER + user,
+                "upload",
+                List.of(),
+                MailboxLimits.MESSAGE_SIZE.octets());
+    }
+
+    /**
+     * A chunk of such a file; empty after the last one, and absent unless the user has the file.
+     */
+    Optional<byte[]> readUpload(AccountId user, StoredFile file, int chunk) {
+        var cipher = new FileCipher(file);
+        return rows.find(cipher.name())
+                .filter(it -> it.owner().equals(UPLOADER + user))
+                .map(it ->
+                        chunk < 0 || chunk >= it.chunks()
+                                ? new byte[0]
+                                : cipher.open(
+                                        chunk,
+                                        blobs.get(FileCipher.blob(cipher.name()), chunk)
+                                                .toArray()));
     }
 
     @Override
@@ -154,7 +186,7 @@ public final class ChunkedFiles implements StoredFiles {
         delete(new FileCipher(file).name());
     }
 
-    private void delete(String name) {
+    void delete(String name) {
         Optional<Row> row = rows.find(name);
         row.ifPresent(it -> blobs.delete(FileCipher.blob(name), it.chunks()));
         rows.delete(name);
@@ -180,7 +212,7 @@ public final class ChunkedFiles implements StoredFiles {
 
     /** The operator may have any number of files, and so has no list. */
     private void changeList(String owner, Consumer<Set<String>> change) {
-        if (!owner.equals(Caller.OPERATOR.key())) {
+        if (!owner.equals(Caller.OPERATOR.key()) && !owner.startsWith(UPLOADER)) {
             var _ =
                     listOf(owner)
                             .update(

@@ -66,7 +66,8 @@ public record SetAbsence(
                 && end.filter(it -> it.isBefore(on.topic().clock().instant())).isPresent()) {
             throw SieveText.invalid("until", "is in the past");
         }
-        List<String> addresses = addresses(on);
+        List<String> addresses =
+                addresses(on.accounts().names().entry(account), on.topic().forms());
         scripts.change(stored -> {
             var filters = new SimpleFilters(stored);
             AbsenceNote before = filters.requireAbsence();
@@ -77,10 +78,13 @@ public record SetAbsence(
                                     .orElse(before.subject()),
                             text.map(it -> SieveText.lines("text", it, FilterLimits.TEXT))
                                     .orElse(before.text()),
+                            text.map(SieveText::withLf).orElse(before.text()).equals(before.text())
+                                    ? before.html()
+                                    : "",
                             begin,
                             end,
                             addresses);
-            if (note.isOn() && note.text().isBlank()) {
+            if (note.isOn() && note.text().isBlank() && note.html().isEmpty()) {
                 throw SieveText.invalid("text", "the note needs a text");
             }
             boolean isNothing =
@@ -92,7 +96,7 @@ public record SetAbsence(
         return Absence.of(scripts.read(), on);
     }
 
-    private static Instant seconds(String argument, Instant time) {
+    static Instant seconds(String argument, Instant time) {
         if (time.isBefore(Instant.EPOCH) || time.isAfter(END_OF_TIMES)) {
             throw SieveText.invalid(argument, "must be in the years 1970 to 9999");
         }
@@ -100,9 +104,7 @@ public record SetAbsence(
     }
 
     /** The account's names in its own domain: its administrators can read the script. */
-    private List<String> addresses(Call<SieveTopic> on) {
-        DirectoryEntry entry = on.accounts().names().entry(account);
-        NameForms forms = on.topic().forms();
+    static List<String> addresses(DirectoryEntry entry, NameForms forms) {
         return Stream.concat(
                         Stream.of(entry.login()),
                         entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))

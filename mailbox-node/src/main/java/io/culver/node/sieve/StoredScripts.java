@@ -24,7 +24,11 @@ final class StoredScripts {
 
     /** Fails with {@code NO_SUCH_ACCOUNT}. */
     StoredScripts(Call<SieveTopic> on, LoginName account) {
-        owner = on.topic().owners().owner(on.accounts().find(account));
+        this(on.topic().owners().owner(on.accounts().find(account)));
+    }
+
+    StoredScripts(AccountOwner owner) {
+        this.owner = owner;
     }
 
     AccountState account() {

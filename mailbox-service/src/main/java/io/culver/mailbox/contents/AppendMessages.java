@@ -84,16 +84,24 @@ public final class AppendMessages {
      * Begins an upload that ends with {@link Upload#store}, for a caller who lists the messages.
      */
     public Upload beginContents(AccountId account, EmailId first, int count) {
-        var upload =
-                new Upload(
-                        services,
-                        AccountUse.own(account),
-                        Attempt.first(new OpId(new UUID(0, 0))),
-                        (_, _) -> {
-                            throw new IllegalStateException("the upload has no mailbox");
-                        });
+        Upload upload = beginContent(AccountUse.own(account));
         upload.useEmailIds(first, count);
         return upload;
+    }
+
+    /** The same with new email ids. A guest must have the right to add mail to some mailbox. */
+    public Upload beginContent(AccountUse use) {
+        if (use.actor() instanceof Actor.Guest) {
+            new Permissions(owners.owner(use.account()).current(), use.actor())
+                    .requireAnywhere(Right.INSERT);
+        }
+        return new Upload(
+                services,
+                use,
+                Attempt.first(new OpId(new UUID(0, 0))),
+                (_, _) -> {
+                    throw new IllegalStateException("the upload has no mailbox");
+                });
     }
 
     /** Begins a REPLACE. Fails with {@code NO_SUCH_TARGET} if the target does not exist. */

@@ -118,4 +118,9 @@ public final class DeleteContents implements ContentDeleter {
     private static int chunks(DataSize size) {
         return Math.toIntExact(Math.ceilDiv(size.octets(), MailboxLimits.CHUNK_OCTETS));
     }
+
+    @Override
+    public void forget(AccountId account) {
+        metas.threads().deleteAll(account);
+    }
 }

@@ -3,12 +3,12 @@ package io.culver.mailbox.contents;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentGroups;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.ingest.StoredChunks;
-import io.culver.mailbox.ingest.ThreadIds;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
@@ -27,6 +27,7 @@ import io.culver.model.InternalDate;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
+import io.culver.model.ModSeq;
 import java.nio.ByteBuffer;
 import java.time.Clock;
 import java.util.ArrayList;
@@ -55,6 +56,7 @@ public final class Upload {
     private final RequestFactory request;
     private final PendingWrites writes;
     private final ContentGroups groups;
+    private final ArrivingReplies replies;
     private final List<NewMessage> messages = new ArrayList<>();
     private final List<StoredChunks> chunks = new ArrayList<>();
 
@@ -75,6 +77,7 @@ public final class Upload {
         this.request = request;
         writes = new PendingWrites(services.threads());
         groups = new ContentGroups(services.store().messages(), account, writes);
+        replies = new ArrivingReplies(services.store().messages(), account);
     }
 
     /** The dependencies that all uploads share. */
@@ -184,7 +187,7 @@ public final class Upload {
                         ended.flags,
                         ended.internalDate,
                         meta.sentDate(),
-                        ThreadIds.of(meta, email)));
+                        replies.add(email, meta)));
         var content = new NewContent(email, meta, ended.content.whole());
         if (ended.content.isInPieces()) { // replaces its claim
             run.accept(() -> services.store.messages().put(account, content));
@@ -199,9 +202,13 @@ public final class Upload {
      */
     public AppendResult commit() {
         AppendResult appended = commitSilently();
-        services.notifier.added(
-                account, messages.stream().map(NewMessage::email).toList(), appended.modSeq());
+        announce(appended.modSeq());
         return appended;
+    }
+
+    /** Notifies the search service of the change that has added the messages. */
+    public void announce(ModSeq seq) {
+        services.notifier.added(account, messages.stream().map(NewMessage::email).toList(), seq);
     }
 
     /**
@@ -230,6 +237,7 @@ public final class Upload {
     public List<NewMessage> store() {
         endMessage(writes::run);
         groups.finish();
+        writes.run(() -> replies.join(messages));
         writes.await();
         writes.throwFailure();
         return messages;

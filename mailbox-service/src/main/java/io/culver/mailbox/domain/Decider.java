@@ -107,6 +107,7 @@ public final class Decider {
             case Request.SetMetadata it -> new MetadataDecisions(state).set(it);
             case Request.SetAcl it -> new AclDecisions(state).set(it);
             case Request.RememberIds it -> new MetadataDecisions(state).remember(it);
+            case Request.Planned _ -> new Decision.Nothing(new Answer.Done(state.seq()));
         };
     }
 

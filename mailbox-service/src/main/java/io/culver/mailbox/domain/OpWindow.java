@@ -56,7 +56,7 @@ public final class OpWindow {
         return window;
     }
 
-    Optional<Remembered> of(OpId op) {
+    public Optional<Remembered> of(OpId op) {
         return Optional.ofNullable(byOp.get(op));
     }
 

@@ -46,6 +46,7 @@ public record Outline(AccountState state, RecentOps ops) {
                     Request.Subscribe _ ->
                     true;
             case Request.DeleteMailbox _,
+                    Request.Planned _,
                     Request.RenameMailbox _,
                     Request.Unsubscribe _,
                     Request.ReplaceMessage _,

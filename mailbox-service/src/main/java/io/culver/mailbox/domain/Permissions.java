@@ -197,6 +197,9 @@ public final class Permissions {
                 requireSome(rightsOn(mailbox), it.change());
             }
             case Request.RestoreSeen _ -> {} // Culver itself makes it for the user
+            case Request.Planned _ -> {} // each of its requests is checked
+            case Request.RemoveMessages it ->
+                    require(it.mailbox(), Right.READ, Right.DELETE_MESSAGES, Right.EXPUNGE);
             case Request.Expunge it -> require(it.mailbox(), Right.READ, Right.EXPUNGE);
             case Request.CopyMessages it -> {
                 require(it.mailbox(), Right.READ);
@@ -214,7 +217,6 @@ public final class Permissions {
                     Request.RememberIds _,
                     Request.RestoreMessages _,
                     Request.RemoveCopies _,
-                    Request.RemoveMessages _,
                     Request.ExpireMessages _,
                     Request.RenewUidValidity _,
                     Request.ReserveEmailIds _,

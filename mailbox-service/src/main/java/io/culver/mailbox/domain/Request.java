@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A request that changes an account. Each names the errors with which it may be refused. */
 public sealed interface Request {
@@ -233,4 +234,12 @@ public sealed interface Request {
             settings = Map.copyOf(settings);
         }
     }
+
+    /**
+     * Other requests, which a plan chooses when the state is known, in one commit.
+     *
+     * @param name tells a retry from another request
+     * @param plan is called again if another commit comes first; only its last call counts
+     */
+    record Planned(String name, Consumer<OpenCommit> plan) implements Request {}
 }

@@ -52,6 +52,7 @@ public record RequestDigest(int value) {
                     text.add("copy").add(it.mailbox()).add(it.uids()).add(it.target());
             case Request.MoveMessages it ->
                     text.add("move").add(it.mailbox()).add(it.uids()).add(it.target());
+            case Request.Planned it -> text.add("plan").add(it.name());
             case Request.RenewUidValidity _ -> text.add("renew");
             case Request.ReserveEmailIds it -> text.add("reserve").add(it.count());
             case Request.SetQuota it ->

@@ -11,6 +11,8 @@ import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
 import io.culver.model.ListedMailbox;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
 import io.culver.model.Right;
@@ -55,6 +57,14 @@ public final class EmailView {
                                 && permissions.rightsOn(it).contains(Right.READ))
                 .sorted(Comparator.comparingLong(it -> it.id().value()))
                 .forEach(it -> readable.put(it.id(), it.as(use.actor())));
+    }
+
+    /** Fails with {@code NO_SUCH_ACCOUNT} for a guest who may read nothing. */
+    EmailView requireReadable() {
+        if (use.actor() instanceof Actor.Guest && readable.isEmpty()) {
+            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
+        }
+        return this;
     }
 
     public AccountUse use() {
@@ -110,6 +120,9 @@ public final class EmailView {
                         new EmailMailbox(
                                 it,
                                 it.name().parent().map(ids::get),
+                                use.actor() instanceof Actor.Owner
+                                        ? MailboxEdits.sortOrder(account.requireMailbox(it.name()))
+                                        : 0,
                                 counts.getOrDefault(
                                         it.id().orElseThrow(), EmailMailbox.Counts.NONE)))
                 .toList();

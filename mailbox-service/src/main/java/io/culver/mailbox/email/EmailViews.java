@@ -2,17 +2,20 @@ package io.culver.mailbox.email;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.IdSet;
 import io.culver.mailbox.domain.Segment;
+import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.NamedStates;
 import io.culver.model.AccountUse;
 import io.culver.model.Actor;
+import io.culver.model.EmailId;
 import io.culver.model.EntryId;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.email.EmailMailbox;
+import io.culver.model.email.EmailRow;
 import io.culver.model.email.EmailState;
 import io.culver.model.email.ObjectChanges;
 import java.util.HexFormat;
@@ -24,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 
 /** Finds the states of accounts, counts their mailboxes, and compares them. Thread-safe. */
 public final class EmailViews {
@@ -68,7 +72,32 @@ public final class EmailViews {
 
     /** For a guest, emails are also new when they are moved to where the guest can read them. */
     public boolean mayHaveNew(AccountUse use, ModSeq since, ModSeq upTo) {
-        return use.actor() instanceof Actor.Guest || states(use).mayHaveAdded(since, upTo);
+        return use.actor() instanceof Actor.Guest
+                || states(use).mayHave(since, upTo, it -> !it.contents().isEmpty());
+    }
+
+    public boolean mayHaveSettings(AccountUse use, ModSeq since, ModSeq upTo) {
+        return use.actor() instanceof Actor.Owner
+                && states(use).mayHave(since, upTo, EmailViews::isSetting);
+    }
+
+    public static boolean isSetting(Change change) {
+        return change instanceof Change.QuotaChanged
+                || (change instanceof Change.MetadataChanged it && it.mailbox().isEmpty());
+    }
+
+    /** The state of an account's own user. */
+    public static EmailState stateOf(EntryId entry) {
+        return EmailView.stateOf(entry, "");
+    }
+
+    /** An email of the account's own user, with all acknowledged changes. */
+    public static Optional<EmailRow> find(AccountOwner owner, EmailId email) {
+        IdSet ids = IdSet.of(LongStream.of(email.value()));
+        return new EmailView(
+                        AccountUse.own(owner.account()),
+                        owner.states().atLeast(owner.states().last().seq()))
+                .emails(it -> it.withEmails(ids)).stream().findAny();
     }
 
     /**
@@ -77,10 +106,7 @@ public final class EmailViews {
      */
     public EmailView at(AccountUse use, ModSeq seq) {
         NamedStates states = states(use);
-        var now = new EmailView(use, states.atLeast(seq));
-        if (use.actor() instanceof Actor.Guest && now.readable().isEmpty()) {
-            throw new MailException(MailError.NO_SUCH_ACCOUNT, "No such account");
-        }
+        EmailView now = new EmailView(use, states.atLeast(seq)).requireReadable();
         return now.account().seq().equals(seq)
                 ? now
                 : states.kept(seq)

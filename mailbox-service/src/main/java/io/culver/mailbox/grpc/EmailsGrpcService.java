@@ -2,6 +2,7 @@ package io.culver.mailbox.grpc;
 
 import com.google.protobuf.ByteString;
 import io.culver.accounts.directory.Groups;
+import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.IdSet;
 import io.culver.mailbox.email.EmailView;
 import io.culver.mailbox.email.EmailViews;
@@ -19,12 +20,15 @@ import io.culver.model.email.EmailState;
 import io.culver.model.email.ObjectChanges;
 import io.culver.proto.EmailCodec;
 import io.culver.proto.NumberCodec;
+import io.culver.proto.mailbox.v1.AddEmailRequest;
+import io.culver.proto.mailbox.v1.EditMailboxesRequest;
 import io.culver.proto.mailbox.v1.EmailChangesRequest;
 import io.culver.proto.mailbox.v1.EmailChangesResponse;
 import io.culver.proto.mailbox.v1.EmailMailboxesRequest;
 import io.culver.proto.mailbox.v1.EmailMailboxesResponse;
 import io.culver.proto.mailbox.v1.EmailStateRequest;
 import io.culver.proto.mailbox.v1.EmailStateResponse;
+import io.culver.proto.mailbox.v1.EmailsChanged;
 import io.culver.proto.mailbox.v1.EmailsGrpc;
 import io.culver.proto.mailbox.v1.GetEmailsRequest;
 import io.culver.proto.mailbox.v1.GetEmailsResponse;
@@ -32,6 +36,7 @@ import io.culver.proto.mailbox.v1.QueryChangesRequest;
 import io.culver.proto.mailbox.v1.QueryChangesResponse;
 import io.culver.proto.mailbox.v1.QueryEmailsRequest;
 import io.culver.proto.mailbox.v1.QueryEmailsResponse;
+import io.culver.proto.mailbox.v1.SetEmailsRequest;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.List;
@@ -41,12 +46,18 @@ import java.util.Optional;
 public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
     private final AccountAccess access;
     private final EmailViews views;
+    private final EmailChangeCalls changes;
     private final QueryEmails queries;
     private final Streaming streaming;
 
     public EmailsGrpcService(
-            AccountOwners owners, Groups groups, QueryEmails queries, Streaming streaming) {
+            AccountOwners owners,
+            Groups groups,
+            QueryEmails queries,
+            AppendMessages appends,
+            Streaming streaming) {
         access = new AccountAccess(owners, groups);
+        changes = new EmailChangeCalls(owners, access, appends);
         views = new EmailViews(owners, queries);
         this.queries = queries;
         this.streaming = streaming;
@@ -64,6 +75,12 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
                 response,
                 EmailStateResponse.newBuilder()
                         .setState(state.toString())
+                        .setMayHaveSettings(
+                                request.getSince() == 0
+                                        || views.mayHaveSettings(
+                                                use,
+                                                NumberCodec.modSeq(request.getSince()),
+                                                state.seq()))
                         .setMayHaveNew(
                                 request.getSince() == 0
                                         || views.mayHaveNew(
@@ -174,5 +191,22 @@ public final class EmailsGrpcService extends EmailsGrpc.EmailsImplBase {
                         .addAllDestroyed(it.destroyed())
                         .setOnlyCounts(it.isOnlyCounts())
                         .build());
+    }
+
+    @Override
+    public void set(SetEmailsRequest request, StreamObserver<EmailsChanged> response) {
+        Unary.answer(response, changes.set(request));
+    }
+
+    @Override
+    public void editMailboxes(
+            EditMailboxesRequest request, StreamObserver<EmailsChanged> response) {
+        Unary.answer(response, changes.edit(request));
+    }
+
+    @Override
+    public StreamObserver<AddEmailRequest> add(StreamObserver<EmailsChanged> response) {
+        return new IncomingPieces<>(
+                response, it -> changes.add(it.getStart()), AddEmailRequest::getOctets);
     }
 }

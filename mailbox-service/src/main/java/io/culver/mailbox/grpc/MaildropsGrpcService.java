@@ -6,6 +6,9 @@ import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.maildrop.AccountUidls;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
+import io.culver.model.Actor;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Uidls;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
@@ -50,6 +53,9 @@ public final class MaildropsGrpcService extends MaildropsGrpc.MaildropsImplBase 
                         NumberCodec.mailboxId(request.getMailboxId()),
                         NumberCodec.uidValidity(request.getUidValidity()),
                         UidSetCodec.decode(request.getUids()));
+        if (IdCodec.accountUse(request.getAccountId()).actor() instanceof Actor.Guest) {
+            throw new MailException(MailError.PERMISSION_DENIED, "Permission denied");
+        }
         var _ = access.execute(request.getAccountId(), request, change, Answer.Expunged.class);
         Unary.answer(response, RemoveResponse.getDefaultInstance());
     }

@@ -41,6 +41,8 @@ public final class ReleaseCheck implements ServerInterceptor {
         return switch (method.substring(method.lastIndexOf('.') + 1)) {
             case "Mailboxes/SetAcl",
                     "Mailboxes/SetMetadata",
+                    "Emails/EditMailboxes",
+                    "JmapUsers/SetVacation",
                     "Administration/DisableAccount",
                     "Administration/RenameAccount",
                     "Administration/RenewUidValidity",
@@ -52,6 +54,7 @@ public final class ReleaseCheck implements ServerInterceptor {
                     "AccountMoves/WriteAccount" ->
                     Release.V0_2;
             case "Following/Follow", "LoginAdministration/AddRestrictedAppPassword" -> Release.V0_3;
+            case "JmapUsers/Upload", "JmapUsers/SetSubscription" -> Release.V0_4;
             default -> Release.V0_1;
         };
     }

@@ -6,6 +6,7 @@ import io.culver.mailbox.work.Job;
 import io.culver.mailbox.work.Workload;
 import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
+import io.culver.proto.mailbox.v1.AddEmailRequest;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.ReadRequest;
@@ -74,7 +75,11 @@ public final class WorkInterceptor implements ServerInterceptor {
                             "Filters/Remember",
                             "Filters/NoteUndelivered" ->
                             Job.Kind.SEQUEL;
-                    case "Changes/Vanished", "Directory/FindRecipient", "Quotas/HasRoom" ->
+                    case "Changes/Vanished",
+                            "JmapUsers/Upload",
+                            "JmapUsers/ReadUpload",
+                            "Directory/FindRecipient",
+                            "Quotas/HasRoom" ->
                             Job.Kind.COMMAND;
                     case "Changes/Contents", "Directory/AccountIds", "Sweeping/Sweep" ->
                             Job.Kind.BACKGROUND;
@@ -101,7 +106,10 @@ public final class WorkInterceptor implements ServerInterceptor {
 
     /** Whether this is the retry of a change with an unknown outcome. */
     private static boolean mayBeDone(Message request) {
-        Message change = request instanceof AppendRequest append ? append.getStart() : request;
+        Message change =
+                request instanceof AppendRequest append
+                        ? append.getStart()
+                        : request instanceof AddEmailRequest add ? add.getStart() : request;
         FieldDescriptor field = change.getDescriptorForType().findFieldByName("may_be_done");
         return field != null && change.getField(field).equals(true);
     }

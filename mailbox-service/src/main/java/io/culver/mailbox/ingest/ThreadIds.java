@@ -7,48 +7,59 @@ import io.culver.model.RawText;
 import io.culver.model.ThreadId;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Computes the thread of a message from its header: the first message id in References, else in
- * In-Reply-To, else the message's own id. So a thread is the same on all nodes and in all
- * mailboxes. RFC 8474 §5.2, RFC 5322 §3.6.4
+ * The hashes of the ids in a message's header. RFC 8474 §5.2, RFC 5322 §3.6.4
+ *
+ * @param parent the last id of References, else the first of In-Reply-To
+ * @param root the first id of References, else of In-Reply-To; absent unless the message is a reply
  */
-public final class ThreadIds {
+public record ThreadIds(Optional<Long> own, Optional<Long> parent, Optional<Long> root) {
     private static final String REFERENCES = "References";
 
-    private ThreadIds() {}
+    static ThreadIds in(MessageMeta meta) {
+        Optional<String> references =
+                meta.header()
+                        .map(header -> HeaderBlock.of(header.toBytes(), REFERENCES))
+                        .flatMap(header -> header.value(REFERENCES))
+                        .map(RawText::octets);
+        Optional<Long> replied =
+                meta.envelope().inReplyTo().map(RawText::octets).flatMap(ThreadIds::firstId);
+        return new ThreadIds(
+                meta.envelope().messageId().map(RawText::octets).flatMap(ThreadIds::firstId),
+                references
+                        .flatMap(it -> firstId(it.substring(Math.max(0, it.lastIndexOf('<')))))
+                        .or(() -> replied),
+                references.flatMap(ThreadIds::firstId).or(() -> replied));
+    }
 
     /**
-     * The thread of a message.
+     * The thread by the header alone, as versions before 0.4 compute it.
      *
      * @param email identifies the thread if the message has no message id
      */
-    public static ThreadId of(MessageMeta meta, EmailId email) {
-        Optional<RawText> references =
-                meta.header()
-                        .map(header -> HeaderBlock.of(header.toBytes(), REFERENCES))
-                        .flatMap(header -> header.value(REFERENCES));
-        return references
-                .flatMap(ThreadIds::firstId)
-                .or(() -> meta.envelope().inReplyTo().flatMap(ThreadIds::firstId))
-                .or(() -> meta.envelope().messageId().flatMap(ThreadIds::firstId))
-                .map(ThreadIds::idOf)
-                .orElseGet(() -> ThreadId.alone(email));
+    ThreadId thread(EmailId email) {
+        return root.or(() -> own).map(ThreadId::new).orElseGet(() -> ThreadId.alone(email));
+    }
+
+    /** The first of these that has a link decides the thread. */
+    Stream<Long> all() {
+        return Stream.of(own, parent, root).flatMap(Optional::stream);
     }
 
     /** The first {@code msg-id}, without angle brackets and white space from folding. */
-    private static Optional<String> firstId(RawText field) {
-        int start = field.octets().indexOf('<');
-        int end = field.octets().indexOf('>', start);
+    private static Optional<Long> firstId(String field) {
+        int start = field.indexOf('<');
+        int end = field.indexOf('>', start);
         if (start < 0 || end < 0) {
             return Optional.empty();
         }
-        String id = field.octets().substring(start + 1, end).replace(" ", "").replace("\t", "");
-        return id.isEmpty() ? Optional.empty() : Optional.of(id);
-    }
-
-    private static ThreadId idOf(String messageId) {
-        byte[] digest = Sha256.create().digest(new RawText(messageId).toBytes());
-        return new ThreadId(ByteBuffer.wrap(digest).getLong());
+        String id = field.substring(start + 1, end).replace(" ", "").replace("\t", "");
+        return id.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        ByteBuffer.wrap(Sha256.create().digest(new RawText(id).toBytes()))
+                                .getLong());
     }
 }

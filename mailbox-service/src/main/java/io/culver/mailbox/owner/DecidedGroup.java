@@ -2,27 +2,35 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Decider;
 import io.culver.mailbox.domain.Decision;
 import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.OpWindow;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.OriginRecord;
 import io.culver.mailbox.domain.RecentChanges;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.CommitId;
 import io.culver.model.AccountId;
+import io.culver.model.Attempt;
 import io.culver.model.EntryHash;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.OpId;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -46,9 +54,8 @@ final class DecidedGroup {
     private final OwnerEnvironment environment;
     private final List<Runnable> answers = new ArrayList<>();
     private final List<Octets> entries = new ArrayList<>();
-    private final List<Entry> decoded = new ArrayList<>();
     private final List<LogReceiver.Decided> steps = new ArrayList<>();
-    private final Set<MailboxId> changedMailboxes = new HashSet<>();
+
     private AccountState state;
     private RecentChanges history;
     private EntryHash hash;
@@ -81,41 +88,126 @@ final class DecidedGroup {
 
     /** Returns false if the request does not fit into the commit any more. */
     private boolean decide(PendingRequest pending) {
-        switch (Decider.decide(
-                state,
-                history,
-                pending.attempt(),
-                time,
-                pending.actor(),
-                pending.request(),
-                () -> environment.standardQuota(account))) {
-            case Decision.Write(var change) -> {
-                return write(change, pending);
+        if (pending.request() instanceof Request.Planned && !entries.isEmpty()) {
+            return false; // a plan may need a whole commit
+        }
+        try {
+            Answer answer = add(pending, pending.attempt(), pending.request(), pending.request());
+            if (pending.request() instanceof Request.Planned it) {
+                var open = new Planning(pending);
+                open.atomically(() -> it.plan().accept(open));
             }
-            case Decision.Nothing(var answer) -> answers.add(() -> pending.answer(answer));
-            case Decision.Refuse(var refusal) -> answers.add(() -> pending.fail(refusal));
+            answers.add(() -> pending.answer(answer));
+        } catch (MailException refusal) {
+            answers.add(() -> pending.fail(refusal));
+        } catch (OpenCommit.Full _) {
+            if (!entries.isEmpty()) {
+                return false;
+            }
+            answers.add(() -> pending.fail(MailboxLimit.COMMIT_OCTETS.refusal()));
         }
         return true;
     }
 
-    private boolean write(Change change, PendingRequest pending) {
-        try {
-            environment.largest().require(account, state, change);
-        } catch (MailException refusal) {
-            answers.add(() -> pending.fail(refusal));
-            return true;
+    /** Decides a request. Its entry has the digest of {@code remembered}. */
+    private Answer add(
+            PendingRequest pending, Attempt attempt, Request request, Request remembered) {
+        return switch (Decider.decide(
+                state,
+                history,
+                attempt,
+                time,
+                pending.actor(),
+                request,
+                () -> environment.standardQuota(account))) {
+            case Decision.Write(var change) ->
+                    write(
+                            new Entry(attempt.op(), remembered, time, pending.actor(), change),
+                            pending);
+            case Decision.Nothing(var answer) -> answer;
+            case Decision.Refuse(var refusal) -> throw refusal;
+        };
+    }
+
+    /** The first entry of a plan has its operation id; the others get new ones. */
+    private final class Planning implements OpenCommit {
+        private final PendingRequest pending;
+        private final Optional<Answer> earlier;
+
+        Planning(PendingRequest pending) {
+            this.pending = pending;
+            earlier = state.window().of(pending.attempt().op()).map(OpWindow.Remembered::answer);
         }
-        EntryCodec.Linked linked = nextEntry(change, pending);
+
+        @Override
+        public AccountState state() {
+            return state;
+        }
+
+        @Override
+        public EntryHash hash() {
+            return hash;
+        }
+
+        @Override
+        public RecentChanges history() {
+            return history;
+        }
+
+        @Override
+        public Optional<Answer> earlier() {
+            return earlier;
+        }
+
+        @Override
+        public Answer add(Request request) {
+            OpId op =
+                    entries.isEmpty() && earlier.isEmpty()
+                            ? pending.attempt().op()
+                            : new OpId(environment.newId());
+            Answer answer =
+                    DecidedGroup.this.add(pending, Attempt.first(op), request, pending.request());
+            if (earlier.isPresent() && !entries.isEmpty()) {
+                throw new MailException(
+                        MailError.OUTCOME_UNKNOWN,
+                        "The account has changed since the first attempt");
+            }
+            return answer;
+        }
+
+        @Override
+        public void atomically(Runnable work) {
+            AccountState stateBefore = state;
+            RecentChanges historyBefore = history;
+            EntryHash hashBefore = hash;
+            int octetsBefore = octets;
+            int count = entries.size();
+            try {
+                work.run();
+            } catch (RuntimeException failure) {
+                state = stateBefore;
+                history = historyBefore;
+                hash = hashBefore;
+                octets = octetsBefore;
+                entries.subList(count, entries.size()).clear();
+                steps.subList(count, steps.size()).clear();
+                throw failure;
+            }
+        }
+    }
+
+    private Answer write(Entry plain, PendingRequest pending) {
+        Change change = plain.change();
+        environment.largest().require(account, state, change);
+        EntryCodec.Linked linked = linked(plain, pending);
         Entry entry = linked.entry();
         Octets stored = EntryCodec.encode(linked);
         if (stored.size() > MailboxLimits.COMMIT_OCTETS) {
-            MailException refusal = MailboxLimit.COMMIT_OCTETS.refusal();
-            answers.add(() -> pending.fail(refusal));
-            return true;
+            throw MailboxLimit.COMMIT_OCTETS.refusal();
         }
         if (octets + stored.size() > MailboxLimits.COMMIT_OCTETS
                 || entries.size() == MailboxLimits.COMMIT_ENTRIES) {
-            return false;
+            throw new OpenCommit.Full();
         }
         ModSeq seq = state.seq().next();
         AccountState before = state;
@@ -134,16 +226,11 @@ final class DecidedGroup {
         hash = EntryHash.of(stored);
         octets += stored.size();
         entries.add(stored);
-        decoded.add(entry);
-        changedMailboxes.addAll(change.mailboxes());
-        answers.add(() -> pending.answer(change.answer(seq)));
-        return true;
+        return change.answer(seq);
     }
 
     /** The entry refers to a recent record of its origin, or else has a new one. */
-    private EntryCodec.Linked nextEntry(Change change, PendingRequest pending) {
-        Entry entry =
-                new Entry(pending.attempt().op(), pending.request(), time, pending.actor(), change);
+    private EntryCodec.Linked linked(Entry entry, PendingRequest pending) {
         ModSeq checkpoint = base.head().checkpoint().map(Checkpoint::seq).orElse(ModSeq.ZERO);
         int distance = history.distanceTo(pending.origin(), time, checkpoint);
         return new EntryCodec.Linked(
@@ -183,7 +270,9 @@ final class DecidedGroup {
 
     /** The mailboxes that the commit changes. */
     Set<MailboxId> changedMailboxes() {
-        return changedMailboxes;
+        Set<MailboxId> changed = new HashSet<>();
+        steps.forEach(it -> changed.addAll(it.change().mailboxes()));
+        return changed;
     }
 
     /**
@@ -198,8 +287,8 @@ final class DecidedGroup {
     /** The whole account after a commit that was decided on its outline. */
     LoadedAccount appliedTo(LoadedAccount before, Commit commit) {
         AccountState after = before.state();
-        for (Entry it : decoded) {
-            after = after.apply(it, after.seq().next());
+        for (LogReceiver.Decided it : steps) {
+            after = after.apply(it.entry(), after.seq().next());
         }
         return before.advance(after, history.changesAfter(base.seq()), commit.id(), commit.hash());
     }

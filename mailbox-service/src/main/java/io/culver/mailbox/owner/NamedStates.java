@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EntryHash;
@@ -11,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.function.Predicate;
 
 /**
  * The states of one account that clients can name. It keeps the last ones that it has returned,
@@ -64,6 +66,15 @@ public final class NamedStates {
                                     ? timeline.catchUp(heads.read())
                                     : known;
                         });
+        return keep(now);
+    }
+
+    /** Keeps the state that a client has just got with its change. Reads nothing. */
+    public void keepPresent() {
+        timeline.known().ifPresent(this::keep);
+    }
+
+    private Named keep(LoadedAccount now) {
         var named = new Named(now.state(), now.head().predecessor(account));
         synchronized (this) {
             if (!lives.equals(now.state().lives())) {
@@ -93,13 +104,13 @@ public final class NamedStates {
         return found.seq().equals(seq) ? use(found) : Optional.empty();
     }
 
-    /** False only if the entries between these two have added no content. Reads nothing. */
-    public boolean mayHaveAdded(ModSeq since, ModSeq upTo) {
+    /** False only if the entries between these two include no such change. Reads nothing. */
+    public boolean mayHave(ModSeq since, ModSeq upTo, Predicate<Change> wanted) {
         return timeline.known()
                 .filter(it -> !upTo.isAfter(it.seq()) && it.history().reachesBackTo(since))
                 .map(it ->
                         it.history().changesAfter(since).stream()
-                                .anyMatch(each -> !each.change().contents().isEmpty()))
+                                .anyMatch(each -> wanted.test(each.change())))
                 .orElse(true);
     }
 

@@ -81,4 +81,6 @@ public interface MessageStore {
 
     /** Stores the sort keys of up to 1,000 existing contents. A crash may lose them. */
     void putSortKeys(AccountId account, Map<EmailId, Octets> keys);
+
+    ThreadLinks threads();
 }

@@ -95,6 +95,7 @@ final class NaiveAccount {
             case Request.ReplaceMessage it -> replace(it, seq);
             case Request.RemoveMessages it -> expunge(it.mailbox(), it.uids(), true, seq);
             case Request.StoreFlags it -> store(it, seq);
+            case Request.Planned _ -> false;
             case Request.RestoreSeen _ -> false; // only with other users
             case Request.Expunge it -> expunge(it.mailbox(), it.uids(), false, seq);
             case Request.ExpireMessages _, Request.RestoreMessages _, Request.RemoveCopies _ ->

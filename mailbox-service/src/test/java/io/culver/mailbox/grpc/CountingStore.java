@@ -5,6 +5,7 @@ import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.ReplacedPort;
 import io.culver.mailbox.store.Store;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
@@ -149,6 +150,11 @@ final class CountingStore {
             beforeSortKeys.run();
             sortKeysRead.addAndGet(ids.size());
             return memory.sortKeys(account, ids);
+        }
+
+        @Override
+        public ThreadLinks threads() {
+            return memory.threads();
         }
 
         @Override

@@ -24,17 +24,17 @@ class ThreadIdsTest {
         var reader = new MessageReader();
         reader.accept(octets, 0, octets.length);
         ParsedMessage read = reader.finish();
-        return ThreadIds.of(
-                new MessageMeta(
-                        new BlobId(new UUID(1, 2)),
-                        read.size(),
-                        "0".repeat(64),
-                        read.envelope(),
-                        read.structure(),
-                        read.header(),
-                        read.sentDate(),
-                        read.preview()),
-                EMAIL);
+        return ThreadIds.in(
+                        new MessageMeta(
+                                new BlobId(new UUID(1, 2)),
+                                read.size(),
+                                "0".repeat(64),
+                                read.envelope(),
+                                read.structure(),
+                                read.header(),
+                                read.sentDate(),
+                                read.preview()))
+                .thread(EMAIL);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -34,5 +35,10 @@ record DyingAtAMeta(MessageStore store) implements MessageStore {
     @Override
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
         store.putSortKeys(account, keys);
+    }
+
+    @Override
+    public ThreadLinks threads() {
+        return store.threads();
     }
 }

@@ -102,6 +102,7 @@ class CqlRulesTest {
                         "account_object",
                         "message_meta",
                         "sort_keys",
+                        "thread_link",
                         "blob_chunk",
                         "login",
                         "account_name",
@@ -122,7 +123,7 @@ class CqlRulesTest {
                         "registry",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(23, tables().size());
+        assertEquals(24, tables().size());
     }
 
     @Test

@@ -34,8 +34,20 @@ public final class Cyrus implements MailServer {
     /** The number of messages sent before a response is awaited. */
     private static final int APPENDED_AT_ONCE = 50;
 
+    private static final String JMAP =
+            """
+            httpmodules: jmap
+            conversations: yes
+            conversations_counted_flags: \\Draft \\Flagged $HasAttachment
+            search_engine: xapian
+            search_batchsize: 8192
+            defaultsearchtier: t1
+            t1searchpartition-default: @DIR@/search
+            """;
+
     private final Path directory;
     private final InetSocketAddress plain = FreePort.next();
+    private Optional<InetSocketAddress> jmap = Optional.empty();
 
     private @Nullable ServerProcess process; // null while it is stopped
 
@@ -44,6 +56,17 @@ public final class Cyrus implements MailServer {
      */
     public Cyrus(Path directory) throws IOException {
         this.directory = directory;
+    }
+
+    /** That program is in the package cyrus-caldav. */
+    public static boolean hasJmap() {
+        return isInstalled() && Files.isExecutable(PROGRAMS.resolve("httpd"));
+    }
+
+    /** To be called before the start. JMAP needs conversations, and an index of Xapian. */
+    public InetSocketAddress serveJmap() {
+        jmap = Optional.of(FreePort.next());
+        return jmap.get();
     }
 
     public static boolean isInstalled() {
@@ -116,8 +139,8 @@ public final class Cyrus implements MailServer {
                 unixhierarchysep: yes
                 altnamespace: yes
                 autocreate_quota: 0
-                search_engine: squat
                 """
+                        .concat(jmap.isPresent() ? JMAP : "search_engine: squat\n")
                         .replace("@DIR@", directory.toString())
                         .replace("@USER@", MAIL_USER));
         Files.writeString(
@@ -128,10 +151,12 @@ public final class Cyrus implements MailServer {
                 }
                 SERVICES {
                   imap cmd="@IMAPD@" listen="127.0.0.1:@PORT@" prefork=1 maxchild=@PROCESSES@
+                  @HTTPD@
                 }
                 EVENTS {
                 }
                 """
+                        .replace("@HTTPD@", httpService())
                         .replace("@PROGRAMS@", PROGRAMS.toString())
                         .replace("@CONFIGURATION@", configuration().toString())
                         .replace("@IMAPD@", PROGRAMS + "/imapd -C " + configuration())
@@ -175,6 +200,10 @@ public final class Cyrus implements MailServer {
         try (ImapClient client = login()) {
             PipelinedAppends.send(mbox, client, APPENDED_AT_ONCE);
         }
+        index();
+    }
+
+    public void index() throws IOException, InterruptedException {
         LocalCommands.run(
                 program("squatter", List.of("-i")), directory.resolve("squatter.log"), PATIENCE);
     }
@@ -195,5 +224,13 @@ public final class Cyrus implements MailServer {
     @Override
     public void close() {
         stop();
+    }
+
+    private String httpService() {
+        return jmap.map(it ->
+                        "http cmd=\"@PROGRAMS@/httpd -C @CONFIGURATION@\" listen=\"127.0.0.1:"
+                                + it.getPort()
+                                + "\" prefork=1")
+                .orElse("");
     }
 }

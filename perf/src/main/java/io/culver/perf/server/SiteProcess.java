@@ -120,4 +120,9 @@ public final class SiteProcess implements RunningSite {
     public AdministrationClient client() {
         return client;
     }
+
+    /** In KiB, after a full collection. */
+    public long liveHeap() throws IOException, InterruptedException {
+        return JvmCommands.liveHeap(process, directory.resolve("heap.log"));
+    }
 }

@@ -30,6 +30,9 @@ public final class MethodCallers {
             culver.mailbox.v1.Admission   | mailbox              | JudgeAddress AddToAddress
             culver.mailbox.v1.Dialogues   | frontend-imap lmtp mailbox | Follow
             culver.mailbox.v1.Emails | frontend-imap | State Mailboxes Get Query QueryChanges Changes
+            culver.mailbox.v1.Emails | frontend-imap | Set EditMailboxes Add
+            culver.mailbox.v1.JmapUsers | frontend-imap | Offers Upload ReadUpload Addresses Submit
+            culver.mailbox.v1.JmapUsers | frontend-imap | Vacation SetVacation Subscriptions SetSubscription
             culver.mailbox.v1.Filters     | lmtp                 | Remember NoteUndelivered
             culver.mailbox.v1.Mailboxes   | frontend-imap lmtp   | Create
             culver.mailbox.v1.Mailboxes   | frontend-imap        | List Open Status Delete

@@ -3,7 +3,9 @@ package io.culver.proto.trust;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.culver.model.Origin;
 import io.culver.proto.OriginCodec;
+import io.culver.proto.mailbox.v1.EmailsGrpc;
 import io.culver.proto.mailbox.v1.FiltersGrpc;
+import io.culver.proto.mailbox.v1.JmapUsersGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MaildropsGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
@@ -23,6 +25,12 @@ public final class OriginHeader {
 
     private static final Set<String> CHANGES =
             Stream.<MethodDescriptor<?, ?>>of(
+                            EmailsGrpc.getSetMethod(),
+                            EmailsGrpc.getEditMailboxesMethod(),
+                            EmailsGrpc.getAddMethod(),
+                            JmapUsersGrpc.getSubmitMethod(),
+                            JmapUsersGrpc.getSetVacationMethod(),
+                            JmapUsersGrpc.getSetSubscriptionMethod(),
                             MailboxesGrpc.getCreateMethod(),
                             MailboxesGrpc.getDeleteMethod(),
                             MailboxesGrpc.getRenameMethod(),

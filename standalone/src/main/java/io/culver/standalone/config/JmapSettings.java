@@ -12,7 +12,22 @@ public record JmapSettings(
         @Property(name = "culver.jmap.enabled") boolean enabled,
         @Property(name = "culver.jmap.port") int port,
         @Property(name = "culver.jmap.url") String url,
-        @Property(name = "culver.jmap.trusted-proxies") String trustedProxies) {
+        @Property(name = "culver.jmap.trusted-proxies") String trustedProxies,
+        @Property(name = "culver.jmap.connections") int connections,
+        @Property(name = "culver.jmap.connections-per-address") int connectionsPerAddress,
+        @Property(name = "culver.jmap.recipients-per-hour") int recipientsPerHour) {
+    public int checkedConnections() {
+        return NumberRange.atLeast(1, "culver.jmap.connections", connections);
+    }
+
+    public int checkedConnectionsPerAddress() {
+        return NumberRange.atLeast(1, "culver.jmap.connections-per-address", connectionsPerAddress);
+    }
+
+    public int checkedRecipients() {
+        return NumberRange.atLeast(0, "culver.jmap.recipients-per-hour", recipientsPerHour);
+    }
+
     public List<Network> proxies() {
         return HttpSettings.networks("culver.jmap.trusted-proxies", trustedProxies);
     }

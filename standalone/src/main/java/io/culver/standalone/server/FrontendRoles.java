@@ -46,7 +46,12 @@ final class FrontendRoles {
         process.warmUp();
         ImapFrontend started =
                 new ImapFrontend(
-                        config.with(settings.names().form()),
+                        config.with(
+                                settings.names().form(),
+                                settings.jmap()
+                                        .checkedUrl()
+                                        .filter(_ -> settings.jmap().enabled())
+                                        .map(it -> it + "/.well-known/jmap")),
                         mailbox,
                         this::opId,
                         process.clock(),
@@ -63,7 +68,7 @@ final class FrontendRoles {
             ports.tlsAddress().ifPresent(it -> process.listens("pop3s", it));
         }
         if (settings.jmap().enabled()) {
-            JmapPort.listen(process, started);
+            JmapPort.listen(process, started, config.uploads().message());
         }
         if (settings.sieve().enabled()) {
             InetSocketAddress address =

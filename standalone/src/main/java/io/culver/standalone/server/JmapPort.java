@@ -5,6 +5,8 @@ import io.culver.http.web.HttpLimits;
 import io.culver.imap.ImapFrontend;
 import io.culver.jmap.JmapFrontend;
 import io.culver.model.BindFailure;
+import io.culver.model.DataSize;
+import io.culver.model.HeapShare;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.config.JmapSettings;
 import io.culver.standalone.config.Settings;
@@ -16,9 +18,12 @@ import java.net.InetSocketAddress;
 final class JmapPort {
     static final String NAME = "jmap";
 
+    /** The heap of a connection with an event stream and its login. */
+    private static final int CONNECTION_OCTETS = 48 * 1024;
+
     private JmapPort() {}
 
-    static void listen(ProcessParts process, ImapFrontend imap) {
+    static void listen(ProcessParts process, ImapFrontend imap, DataSize largestMessage) {
         Settings settings = process.settings();
         JmapSettings jmap = settings.jmap();
         InetSocketAddress address =
@@ -36,13 +41,18 @@ final class JmapPort {
                         address,
                         imap.certificates().map(SharedTls::new),
                         jmap.proxies(),
-                        HttpLimits.PATIENCE);
+                        HttpLimits.PATIENCE,
+                        Math.min(
+                                jmap.checkedConnections(),
+                                HeapShare.OF_THIS_PROCESS.entries(50, CONNECTION_OCTETS)),
+                        jmap.checkedConnectionsPerAddress());
         JmapFrontend site =
                 process.closers()
                         .add(
                                 new JmapFrontend(
                                         imap.httpLogins(),
                                         jmap.checkedUrl(),
+                                        largestMessage,
                                         process.clock(),
                                         process.random(),
                                         process.meters()));

@@ -3,6 +3,7 @@ package io.culver.standalone.server;
 import io.culver.accounts.AccountsConfig;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.source.IdentitySources;
+import io.culver.lmtp.relay.SmtpSubmission;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.PeerNodes;
@@ -160,7 +161,13 @@ final class MailboxRole {
                 settings.throttle().limits(),
                 settings.accounts().passwordRules(),
                 new SieveLanguage(settings.filters().limits()),
-                new RelaySetting(!settings.lmtp().relay().isEmpty()),
+                new RelaySetting(
+                        Optional.of(settings.lmtp().relay())
+                                .filter(it -> !it.isEmpty())
+                                .map(it ->
+                                        new SmtpSubmission(
+                                                Addresses.parse("culver.lmtp.relay", it))),
+                        settings.jmap().checkedRecipients()),
                 new SitePort(process).config(),
                 settings.console().config(),
                 settings.console().notices(),

@@ -240,7 +240,7 @@ class JmapCoreTest extends JmapFixture {
                     Email/query        | filter: {operator: 'XOR', conditions: []}   | invalidArguments
                     Email/query        | filter: {header: []}                        | invalidArguments
                     Email/query        | filter: {after: '2026-01-01T00:00:00+01:00'} | invalidArguments
-                    Email/set          | destroy: []                                 | accountReadOnly
+                    Email/set          | ifInState: ''                               | stateMismatch
                     """)
     void namesTheErrorOfACall(String method, String arguments, String type) {
         assertEquals(type, ada.error(method, arguments));
@@ -348,7 +348,7 @@ class JmapCoreTest extends JmapFixture {
                 problem("{}").equals("notRequest") && api.send(ada.download("B1")).status() == 200);
     }
 
-    private static boolean hasAnswer(Socket socket) {
+    static boolean hasAnswer(Socket socket) {
         try {
             return socket.getInputStream().available() > 0;
         } catch (IOException e) {

@@ -1,7 +1,7 @@
 package io.culver.standalone.http;
 
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,9 +20,14 @@ abstract class JmapFixture {
     JmapUser ada;
 
     @BeforeAll
-    void start(@TempDir Path data) throws IOException {
-        api = JmapUser.serve(data, "memory");
+    void start(@TempDir Path data) throws Exception {
+        api = JmapUser.serve(data, settings(data));
         root = api.administrator("root", false, false);
+    }
+
+    /** Further keys of the server. */
+    Map<String, Object> settings(Path data) throws Exception {
+        return Map.of();
     }
 
     @BeforeEach

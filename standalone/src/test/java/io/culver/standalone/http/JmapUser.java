@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -13,9 +13,12 @@ import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A user's client of JMAP. Tests write JSON without quotes around names, and with single ones
@@ -23,23 +26,37 @@ import java.util.UUID;
  *
  * @param account the id of the one that its calls use
  */
-record JmapUser(ServedApi api, String name, String account) {
-    static final String USING = "using: ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail']";
+record JmapUser(ServedApi api, String name, String account, String password) {
+    static final String USING =
+            "using: ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail'"
+                    + ", 'urn:ietf:params:jmap:submission', 'urn:ietf:params:jmap:vacationresponse', 'urn:ietf:params:jmap:quota']";
+
+    JmapUser(ServedApi api, String name, String account) {
+        this(api, name, account, ServedApi.PASSWORD);
+    }
 
     static ServedApi serve(Path data, String store) throws IOException {
-        return new ServedApi(
-                data,
-                Map.of(
-                        "culver.store",
-                        store,
-                        "culver.jmap.enabled",
-                        true,
-                        "culver.jmap.port",
-                        0,
-                        "culver.limits.trusted-networks",
-                        "127.0.0.1",
-                        "culver.jmap.trusted-proxies",
-                        "127.0.0.1"));
+        return serve(data, Map.of("culver.store", store));
+    }
+
+    static ServedApi serve(Path data, Map<String, Object> more) throws IOException {
+        Map<String, Object> all =
+                new HashMap<>(
+                        Map.of(
+                                "culver.store",
+                                "memory",
+                                "culver.jmap.enabled",
+                                true,
+                                "culver.jmap.port",
+                                0,
+                                "culver.limits.trusted-networks",
+                                "127.0.0.1",
+                                "culver.jmap.trusted-proxies",
+                                "127.0.0.1",
+                                "culver.lmtp.relay",
+                                "127.0.0.1:" + ReservedPort.next()));
+        all.putAll(more);
+        return new ServedApi(data, all);
     }
 
     static JmapUser add(ServedApi api, String root) {
@@ -88,7 +105,7 @@ record JmapUser(ServedApi api, String name, String account) {
                                 "http://127.0.0.1:"
                                         + api.server.jmap().orElseThrow().getPort()
                                         + path))
-                .header("Authorization", basic(ServedApi.PASSWORD));
+                .header("Authorization", basic(password));
     }
 
     HttpRequest.Builder download(String blob) {
@@ -119,8 +136,17 @@ record JmapUser(ServedApi api, String name, String account) {
                                 "['"
                                         + method
                                         + "', "
-                                        + ((ObjectNode) json("{" + arguments + "}"))
-                                                .put("accountId", account)
+                                        + json(
+                                                "{"
+                                                        + (method.startsWith("Push")
+                                                                ? arguments
+                                                                : "accountId: '"
+                                                                        + account
+                                                                        + (arguments.isEmpty()
+                                                                                ? "'"
+                                                                                : "', "
+                                                                                        + arguments))
+                                                        + "}")
                                         + ", 'a']")
                         .path(0);
         assertEquals(expected, response.path(0).asText(), response::toString);
@@ -170,5 +196,91 @@ record JmapUser(ServedApi api, String name, String account) {
                 .filter(it -> it.path("name").asText().equals(named))
                 .findAny()
                 .orElseThrow();
+    }
+
+    /** The same user with a new app password, whose name is its restriction. */
+    JmapUser withAppPassword(String root, String restriction) {
+        return new JmapUser(
+                api,
+                name,
+                account,
+                api.call(
+                                root,
+                                "account app-password add",
+                                "account",
+                                name,
+                                "name",
+                                restriction,
+                                restriction,
+                                true)
+                        .ok()
+                        .path("password")
+                        .asText());
+    }
+
+    String id(String mailbox) {
+        return mailbox(mailbox).path("id").asText();
+    }
+
+    /** The property that puts an email into these mailboxes. */
+    String into(String... mailboxes) {
+        return Stream.of(mailboxes)
+                .map(it -> id(it) + ": true")
+                .collect(Collectors.joining(", ", "mailboxIds: {", "}"));
+    }
+
+    ServedApi.Answer upload(HttpRequest.BodyPublisher body) {
+        return api.send(
+                request("/jmap/upload/" + account).header("Content-Type", "a/b").POST(body));
+    }
+
+    String upload(String text) {
+        return upload(HttpRequest.BodyPublishers.ofString(text)).json().required("blobId").asText();
+    }
+
+    /** Returns the new object's id. */
+    String create(String type, String properties) {
+        JsonNode response = call(type + "/set", "create: {a: {" + properties + "}}");
+        assertEquals("", refusal(response), response::toString);
+        return response.requiredAt("/created/a/id").asText();
+    }
+
+    /** Returns the {@link #refusal}, like {@link #update} and {@link #destroy}. */
+    String tryCreate(String type, String properties) {
+        return refusal(call(type + "/set", "create: {a: {" + properties + "}}"));
+    }
+
+    String update(String type, String id, String patch) {
+        return refusal(call(type + "/set", "update: {'" + id + "': {" + patch + "}}"));
+    }
+
+    String destroy(String type, String id) {
+        return refusal(call(type + "/set", "destroy: ['" + id + "']"));
+    }
+
+    /** The types and details of a response's errors, separated by spaces. */
+    static String refusal(JsonNode response) {
+        return Stream.of("notCreated", "notUpdated", "notDestroyed", "notCopied")
+                .flatMap(it -> response.path(it).valueStream())
+                .flatMap(JsonNode::propertyStream)
+                .filter(it -> !it.getKey().equals("description"))
+                .map(it ->
+                        it.getValue().isArray()
+                                ? String.join(" ", texts(it.getValue()))
+                                : it.getValue().asText())
+                .collect(Collectors.joining(" "));
+    }
+
+    /** The untagged responses to the last command. */
+    String imapResponse(String... commands) {
+        try (ImapClient client = api.imap(name)) {
+            return Stream.of(commands)
+                    .map(it ->
+                            client.command(it).orThrow().untagged().stream()
+                                    .map(line -> line.text().strip())
+                                    .collect(Collectors.joining("\n")))
+                    .toList()
+                    .getLast();
+        }
     }
 }

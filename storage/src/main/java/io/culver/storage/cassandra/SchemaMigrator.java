@@ -52,7 +52,8 @@ final class SchemaMigrator {
                     "V015__log_position.cql",
                     "V016__expiry.cql",
                     "V017__registry.cql",
-                    "V018__event_position.cql");
+                    "V018__event_position.cql",
+                    "V019__thread_link.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},

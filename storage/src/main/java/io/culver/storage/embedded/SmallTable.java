@@ -52,7 +52,9 @@ public enum SmallTable {
     /** Its keys begin with a section. See {@code EmbeddedRegistry}. */
     REGISTRY(25),
     /** See {@code EmbeddedSharedPositionRows}. */
-    EVENT_POSITION(26);
+    EVENT_POSITION(26),
+    /** See {@code EmbeddedThreadLinks}. */
+    THREAD_LINK(27);
 
     private static final int PAGE = 256;
     private static final int ID_BYTES = 16;

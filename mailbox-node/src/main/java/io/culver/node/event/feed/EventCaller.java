@@ -12,7 +12,11 @@ public interface EventCaller extends AutoCloseable {
      * @param reason shown to the receiver's administrators
      * @param retryAfter how long the receiver wants no further call; zero if it has not said so
      */
-    record Refusal(String reason, Duration retryAfter) {}
+    record Refusal(String reason, Duration retryAfter) {
+        public boolean hasStatus(int status) {
+            return reason.equals("status " + status);
+        }
+    }
 
     /**
      * Sends a batch. The result is absent if the receiver has accepted it.

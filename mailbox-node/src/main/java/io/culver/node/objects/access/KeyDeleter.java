@@ -74,6 +74,7 @@ public final class KeyDeleter implements ContentDeleter {
 
     @Override
     public void forget(AccountId account) {
+        rows.forget(account);
         records.forget(account, () -> true);
         onRemoval.accept(account);
     }

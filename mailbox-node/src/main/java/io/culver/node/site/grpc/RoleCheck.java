@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public record RoleCheck(KnownSite site) implements ServerInterceptor {
     static final Pattern OF_USERS =
             Pattern.compile(
-                    "culver\\.mailbox\\.v1\\.((Directory|Submission|Quotas|Emails|Filters|Mailboxes|Maildrops|Messages|Operations)/(?!AccountIds$|Describe$|Read$).*|Changes/(Since|News|Vanished))");
+                    "culver\\.mailbox\\.v1\\.((Directory|Submission|Quotas|Emails|JmapUsers|Filters|Mailboxes|Maildrops|Messages|Operations)/(?!AccountIds$|Describe$|Read$).*|Changes/(Since|News|Vanished))");
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(

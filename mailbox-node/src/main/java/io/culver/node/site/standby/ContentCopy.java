@@ -1,5 +1,6 @@
 package io.culver.node.site.standby;
 
+import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.ingest.ContentGroups;
 import io.culver.mailbox.ingest.PendingWrites;
@@ -30,6 +31,7 @@ final class ContentCopy {
     private final AccountId account;
     private final PendingWrites writes;
     private final ContentGroups groups;
+    private final ArrivingReplies replies;
     private final Consumer<EmailId> missing;
     private final SequencedSet<EmailId> wanted = new LinkedHashSet<>();
     private @Nullable ContentCheck check;
@@ -37,7 +39,12 @@ final class ContentCopy {
     /**
      * @param missing gets each content that the primary could not send
      */
-    ContentCopy(StandbyNode node, AccountId account, Consumer<EmailId> missing) {
+    ContentCopy(
+            StandbyNode node,
+            AccountId account,
+            ArrivingReplies replies,
+            Consumer<EmailId> missing) {
+        this.replies = replies;
         this.store = node.store();
         this.account = account;
         this.missing = missing;
@@ -129,6 +136,7 @@ final class ContentCopy {
                 store.messages().put(account, piece.email(), meta);
             });
         }
+        var _ = replies.add(piece.email(), meta);
         wanted.remove(piece.email());
     }
 }

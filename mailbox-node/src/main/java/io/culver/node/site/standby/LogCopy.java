@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.LogFollower;
 import io.culver.mailbox.store.AccountLog;
@@ -66,25 +67,35 @@ public record LogCopy(
             node.owners().shipped(account).begin(primary.snapshot(account, false));
         }
         if (node.owners().statuses().isFollowing(account)) {
+            AccountState first = node.owners().wholeState(account).readAny().state();
+            ArrivingReplies replies = replies();
             PrimitiveIterator.OfLong emails =
-                    NewContents.of(node.owners().wholeState(account).readAny().state()).stream()
-                            .filter(it -> isNew || it > copied)
-                            .iterator();
+                    NewContents.of(first).stream().filter(it -> isNew || it > copied).iterator();
             while (emails.hasNext()) {
                 List<EmailId> some = new ArrayList<>();
                 while (emails.hasNext() && some.size() < SiteLimits.PER_CALL) {
                     some.add(new EmailId(emails.nextLong()));
                 }
-                fetch(some);
+                fetch(some, replies);
                 watcher.progress(some.getLast().value());
             }
+            replies.link(first);
             log().setStatus(account, Head.Status.FOLLOWING, Head.Status.OPEN);
         }
     }
 
+    private ArrivingReplies replies() {
+        return new ArrivingReplies(node.store().messages(), account);
+    }
+
     void fetch(List<EmailId> emails) {
+        fetch(emails, replies());
+    }
+
+    private void fetch(List<EmailId> emails, ArrivingReplies replies) {
         node.copied(
-                new ContentCopy(node, account, watcher::missing).fetch(primary, emails, _ -> {}));
+                new ContentCopy(node, account, replies, watcher::missing)
+                        .fetch(primary, emails, _ -> {}));
     }
 
     /**
@@ -130,6 +141,7 @@ public record LogCopy(
         /** For each content, the number of entries before its first use. */
         private final Map<EmailId, Integer> contents = new LinkedHashMap<>();
 
+        private final List<NewMessage> messages = new ArrayList<>();
         private AccountState state;
         private int appended;
 
@@ -141,6 +153,7 @@ public record LogCopy(
                 copy.watcher.beforeAppending(entry);
                 for (NewMessage it : entry.change().contents()) {
                     contents.putIfAbsent(it.email(), i);
+                    messages.add(it);
                 }
             }
             AccountOwner owner = copy.node.owners().owner(copy.account);
@@ -149,14 +162,17 @@ public record LogCopy(
         }
 
         ModSeq append() {
+            ArrivingReplies replies = copy.replies();
             for (List<EmailId> some :
                     contents.keySet().stream()
                             .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
                             .toList()) {
-                var fetch = new ContentCopy(copy.node, copy.account, copy.watcher::missing);
+                var fetch =
+                        new ContentCopy(copy.node, copy.account, replies, copy.watcher::missing);
                 long octets = fetch.fetch(copy.primary, some, it -> reserve(it, fetch));
                 copy.node.copied(copy.isFirst ? octets : 0);
             }
+            replies.link(messages.stream());
             appendUpTo(entries.size());
             if (!copy.isFirst) {
                 copy.node

@@ -10,6 +10,7 @@ import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.ingest.ArrivingReplies;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -69,6 +70,9 @@ public final class AccountWriter implements Arrival {
 
     /** Null before the first entry has arrived. */
     private @Nullable ArrivingLog log;
+
+    /** Null before the first content. */
+    private @Nullable ArrivingReplies replies;
 
     private AccountPart.Terms terms = AccountPart.Terms.NONE;
 
@@ -187,6 +191,10 @@ public final class AccountWriter implements Arrival {
         AccountId id = account();
         reserve(content.email());
         MessageMeta meta = content.meta().decode();
+        if (replies == null) {
+            replies = new ArrivingReplies(store.messages(), id);
+        }
+        var _ = replies.add(content.email(), meta);
         BlobStore blobs = store.blobs();
         List<Octets> chunks = content.chunks();
         if (chunks.size() == 1 && Blob.of(meta).chunks() == 1) {
@@ -252,6 +260,9 @@ public final class AccountWriter implements Arrival {
         // Fails unless the whole state and the log fit together.
         AccountState state = owners.owner(id).current();
         here.check(end.entry(), state);
+        if (replies != null) {
+            replies.link(state);
+        }
         if (terms.mayBeOutdated()) {
             var _ = here.lives().begin(id, given);
         }

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -28,6 +29,7 @@ final class CassandraMessageStore implements MessageStore {
     private final CqlClient client;
     private final MessageMetaTable metas;
     private final SortKeysTable sortKeys;
+    private final ThreadLinks threads;
     private final CassandraBlobStore blobs;
     private final Predicate<DataSize> isBesideMeta;
     private final RecentRows<Key> recent = new RecentRows<>(true);
@@ -44,6 +46,7 @@ final class CassandraMessageStore implements MessageStore {
         this.client = client;
         this.metas = metas;
         this.sortKeys = new SortKeysTable(client);
+        this.threads = new ThreadLinkTable(client);
         this.blobs = blobs;
         this.isBesideMeta = isBesideMeta;
     }
@@ -147,5 +150,10 @@ final class CassandraMessageStore implements MessageStore {
         byte[] octets = new byte[stored.remaining()];
         stored.get(octets);
         return octets;
+    }
+
+    @Override
+    public ThreadLinks threads() {
+        return threads;
     }
 }

@@ -6,6 +6,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -233,5 +234,10 @@ final class EmbeddedMessageStore implements MessageStore {
 
     private static byte[] key(AccountId account, EmailId id) {
         return RowKeys.of(account.value(), id.value());
+    }
+
+    @Override
+    public ThreadLinks threads() {
+        return new EmbeddedThreadLinks(database);
     }
 }

@@ -5,6 +5,7 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
@@ -22,6 +23,7 @@ final class MemoryMessageStore implements MessageStore {
 
     private final Map<Key, byte[]> metas = new ConcurrentHashMap<>();
     private final Map<Key, Octets> sortKeys = new ConcurrentHashMap<>();
+    private final ThreadLinks threads = new MemoryThreadLinks();
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
@@ -69,5 +71,10 @@ final class MemoryMessageStore implements MessageStore {
     public void putSortKeys(AccountId account, Map<EmailId, Octets> keys) {
         CallSizes.checkIds(keys.keySet());
         keys.forEach((id, value) -> sortKeys.put(new Key(account, id), value));
+    }
+
+    @Override
+    public ThreadLinks threads() {
+        return threads;
     }
 }

@@ -3,6 +3,7 @@ package io.culver.mailbox.store.cassandra;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
@@ -35,6 +36,11 @@ final class ReadElsewhere {
         @Override
         public Map<EmailId, Octets> sortKeys(AccountId account, List<EmailId> ids) {
             return reader.sortKeys(account, ids);
+        }
+
+        @Override
+        public ThreadLinks threads() {
+            return writer.threads();
         }
 
         @Override

@@ -1,0 +1,160 @@
+package io.culver.jmap.message;
+
+import io.culver.imap.store.AccountEmails;
+import io.culver.imap.store.OctetWriter;
+import io.culver.imap.store.UserServices;
+import io.culver.mime.BodyLists;
+import io.culver.mime.MessageReader;
+import io.culver.mime.ParsedMessage;
+import io.culver.model.BodyPart;
+import io.culver.model.EmailId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Span;
+import io.culver.model.email.EmailRow;
+import io.culver.model.email.Piecewise;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Finds the blobs that one request names: messages, uploads, and their parts. A user's uploads are
+ * in each of their accounts. RFC 8620 §6
+ */
+public final class Blobs {
+    /** Each further number is a part of the attached message before it. */
+    private static final Pattern ID =
+            Pattern.compile("(?:B([1-9][0-9]{0,17})|U([0-9a-f]{64}))((?:-[1-9][0-9]{0,5}){0,8})");
+
+    private static final int PIECE = 64 << 10;
+    private final UserServices user;
+    private long left;
+
+    /** Reads at most this many octets in all, and then fails with {@code TOO_BIG}. */
+    public Blobs(UserServices user, long most) {
+        this.user = user;
+        left = most;
+    }
+
+    public static String idOf(EmailId email) {
+        return "B" + email.value();
+    }
+
+    /** Stores a blob, and returns its id. */
+    public String upload(OctetWriter blob) {
+        return "U" + user.upload(blob);
+    }
+
+    /** The blob can be opened any number of times. */
+    public Optional<Supplier<InputStream>> find(AccountEmails account, String id) {
+        Matcher name = ID.matcher(id);
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        Deque<Integer> parts =
+                Stream.of(name.group(3).split("-", -1))
+                        .skip(1)
+                        .map(Integer::valueOf)
+                        .collect(Collectors.toCollection(ArrayDeque::new));
+        Optional<Supplier<InputStream>> blob =
+                (name.group(1) == null
+                                ? uploaded(name.group(2))
+                                : stored(
+                                        account,
+                                        new EmailId(Long.parseLong(name.group(1))),
+                                        Optional.ofNullable(parts.poll())))
+                        .map(it -> () -> counted(it.get()));
+        for (int number : parts) {
+            blob =
+                    blob.flatMap(message ->
+                            leaf(parse(message.get()).structure(), number)
+                                    .map(part ->
+                                            () ->
+                                                    EmailContents.encoding(part)
+                                                            .decode(
+                                                                    cut(
+                                                                            message.get(),
+                                                                            part.body()))));
+        }
+        return blob;
+    }
+
+    private Optional<Supplier<InputStream>> uploaded(String key) {
+        try {
+            var _ = read(counted(user.openUpload(key)), 1);
+            return Optional.of(() -> user.openUpload(key));
+        } catch (MailException failure) {
+            if (failure.error() != MailError.NO_SUCH_MESSAGE) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Requests the email first, as the contents of expunged mail can still be read. */
+    private static Optional<Supplier<InputStream>> stored(
+            AccountEmails account, EmailId id, Optional<Integer> part) {
+        List<EmailRow> found = new ArrayList<>();
+        account.emails(List.of(id), found::add);
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        EmailRow email = found.getFirst();
+        Supplier<EmailContents> contents = () -> new EmailContents(account, found);
+        return part.isEmpty()
+                ? Optional.of(() -> contents.get().open(email, new Span(0, email.size())))
+                : leaf(contents.get().structure(email), part.get())
+                        .map(it -> () -> contents.get().decoded(email, it));
+    }
+
+    private static Optional<BodyPart> leaf(BodyPart message, int number) {
+        return BodyLists.leaves(message).stream().skip(number - 1L).findFirst();
+    }
+
+    private InputStream counted(InputStream octets) {
+        return new Piecewise(_ -> {
+            byte[] piece = read(octets, PIECE);
+            left -= piece.length;
+            if (left < 0) {
+                throw new MailException(
+                        MailError.TOO_BIG, "The request has read too much of blobs: split it");
+            }
+            return piece;
+        });
+    }
+
+    private static InputStream cut(InputStream message, Span span) {
+        try {
+            message.skipNBytes(span.offset());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return Piecewise.of(span, PIECE, it -> read(message, (int) it.length()));
+    }
+
+    static ParsedMessage parse(InputStream message) {
+        var reader = new MessageReader();
+        for (byte[] piece = read(message, PIECE); piece.length > 0; piece = read(message, PIECE)) {
+            reader.accept(piece, 0, piece.length);
+        }
+        return reader.finish();
+    }
+
+    public static byte[] read(InputStream octets, int most) {
+        try {
+            return octets.readNBytes(most);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

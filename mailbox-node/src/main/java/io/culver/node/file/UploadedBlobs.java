@@ -1,0 +1,82 @@
+package io.culver.node.file;
+
+import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.email.EmailLimits;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
+import io.culver.node.api.Table;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What users upload by JMAP. It is in no log, and expires like other files. RFC 8620 §6 */
+public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) {
+    /** Of one user, unless the newest upload alone is larger. */
+    static final long OCTETS = 500L << 20;
+
+    /** One upload, by the name of its file's row. */
+    public record Listed(String file, long size, Instant expires) {}
+
+    /** Those of a user, oldest first. */
+    public record Listing(List<Listed> uploads) {}
+
+    public StoredFiles.Writer begin(AccountId user) {
+        return files.createUpload(user);
+    }
+
+    /** Ends an upload, deletes the oldest ones that leave no room for it, and returns its key. */
+    public String finish(AccountId user, StoredFiles.Writer writer, long size) {
+        StoredFile file = writer.finish();
+        Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
+        var _ =
+                table(user)
+                        .update(
+                                user.toString(),
+                                row -> {
+                                    List<Listed> all =
+                                            new ArrayList<>(
+                                                    row.map(Listing::uploads).orElse(List.of()));
+                                    all.removeIf(it -> it.expires.isBefore(now));
+                                    while (!all.isEmpty()
+                                            && (all.size() >= EmailLimits.CHANGED
+                                                    || all.stream().mapToLong(Listed::size).sum()
+                                                                    + size
+                                                            > OCTETS)) {
+                                        files.delete(all.removeFirst().file);
+                                    }
+                                    all.add(
+                                            new Listed(
+                                                    new FileCipher(file).name(),
+                                                    size,
+                                                    now.plus(FileLimits.AGE)));
+                                    return Optional.of(new Listing(all));
+                                });
+        return file.value();
+    }
+
+    /** Empty after the last piece. Fails with {@code NO_SUCH_MESSAGE}. */
+    public byte[] read(AccountId user, String key, int piece) {
+        return Optional.of(key)
+                .filter(it -> it.matches("[0-9a-f]{64}"))
+                .flatMap(it -> files.readUpload(user, new StoredFile(it), piece))
+                .orElseThrow(() ->
+                        new MailException(MailError.NO_SUCH_MESSAGE, "There is no such blob"));
+    }
+
+    public void forget(AccountId user) {
+        table(user)
+                .findIfSound(user.toString())
+                .ifPresent(row -> row.uploads.forEach(it -> files.delete(it.file)));
+        table(user).delete(user.toString());
+    }
+
+    private Table<Listing> table(AccountId user) {
+        return new Table<>(registry, Table.sectionOf("uploads-", user), Listing.class);
+    }
+}

@@ -1,0 +1,85 @@
+package io.culver.node.jmap;
+
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.contents.ReadContents;
+import io.culver.node.api.OutsideAddresses;
+import io.culver.node.api.Topic;
+import io.culver.node.event.Webhooks;
+import io.culver.node.file.ChunkedFiles;
+import io.culver.node.file.UploadedBlobs;
+import io.culver.node.jmap.grpc.CallingLogin;
+import io.culver.node.jmap.grpc.JmapUsersGrpcService;
+import io.culver.node.jmap.push.PushCalls;
+import io.culver.node.jmap.push.PushSender;
+import io.culver.node.jmap.push.PushSubscriptions;
+import io.culver.node.jmap.push.VapidKey;
+import io.culver.node.jmap.send.EmailSender;
+import io.culver.node.jmap.send.SendingRights;
+import io.culver.node.jmap.send.SentCounts;
+import io.culver.node.sieve.RelaySetting;
+import io.culver.node.sieve.VacationNotes;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerServiceDefinition;
+import java.util.List;
+
+/** Uploads, sending, vacation responses and Web Push. */
+public record JmapTopic(ServerServiceDefinition service, Webhooks http) implements Topic {
+    public static JmapTopic of(
+            MailboxService core, ChunkedFiles files, RelaySetting relay, OutsideAddresses outside) {
+        NodeEnvironment node = core.node();
+        Registry registry = core.accounts().store().registry();
+        var uploads = new UploadedBlobs(files, registry, node.clock());
+        var counts = new SentCounts(registry, relay.recipientsPerHour());
+        var sender =
+                new EmailSender(
+                        relay.forUsers(),
+                        new SendingRights(core.accounts()),
+                        counts,
+                        core.mail().owners(),
+                        new ReadContents(
+                                core.mail().store(), core.threads(), core.mail().damages()),
+                        node.clock(),
+                        node.meters());
+        // With connections of its own, so that slow push services delay no receiver.
+        var http = new Webhooks(outside, core.threads(), node.clock());
+        var pushes =
+                new PushSubscriptions(
+                        core,
+                        new PushCalls(
+                                http,
+                                new VapidKey(registry, core.secrets(), node.clock()),
+                                node.random(),
+                                node.meters()));
+        core.hooks().onCommit(new PushSender(core, pushes));
+        core.accounts().revokedLogins().onEnd(pushes::revoke);
+        core.accounts()
+                .accounts()
+                .deletion()
+                .onErase(it -> {
+                    uploads.forget(it);
+                    counts.forget(it);
+                    pushes.forget(it);
+                });
+        return new JmapTopic(
+                ServerInterceptors.intercept(
+                        new JmapUsersGrpcService(
+                                uploads,
+                                sender,
+                                new VacationNotes(core.mail().owners(), core.accounts().forms()),
+                                pushes),
+                        new CallingLogin(core.accounts().grants())),
+                http);
+    }
+
+    @Override
+    public List<ServerServiceDefinition> userServices() {
+        return List.of(service);
+    }
+
+    @Override
+    public void close() {
+        http.close();
+    }
+}

@@ -1,0 +1,5 @@
+/** The service JmapUsers. */
+@NullMarked
+package io.culver.node.jmap.grpc;
+
+import org.jspecify.annotations.NullMarked;

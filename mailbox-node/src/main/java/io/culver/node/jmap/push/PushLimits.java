@@ -1,0 +1,33 @@
+package io.culver.node.jmap.push;
+
+import java.time.Duration;
+
+/** The bounds of Web Push. RFC 8620 §8.6 */
+final class PushLimits {
+    /** Of one account. */
+    static final int SUBSCRIPTIONS = 16;
+
+    /** Of one account: each calls an address that nobody has verified. */
+    static final int CREATED_PER_HOUR = 20;
+
+    static final Duration AGE = Duration.ofDays(7);
+
+    /** Characters of an address, and of a device's id with its types. */
+    static final int TEXT = 2_000;
+
+    /** Changes within this time become one push. */
+    static final Duration BETWEEN = Duration.ofSeconds(1);
+
+    /** After a refusal; it doubles with each further one. */
+    static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
+
+    static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+
+    /** Of one push, within about five minutes. The next change begins anew. */
+    static final int ATTEMPTS = 7;
+
+    /** Accounts whose pushes a node sends or delays at once. Those of others are dropped. */
+    static final int ACCOUNTS = 10_000;
+
+    private PushLimits() {}
+}

@@ -1,0 +1,66 @@
+package io.culver.node.jmap.send;
+
+import io.culver.accounts.AccountService;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.login.Identity;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Who may send, and under which addresses. The relay trusts the node, so it checks neither. */
+public record SendingRights(AccountService accounts) {
+    /** Fails with {@code PERMISSION_DENIED} if the account has lost the name of the login. */
+    public DirectoryEntry entry(Identity login) {
+        return accounts.store()
+                .directory()
+                .find(login.user())
+                .filter(it -> it.account().equals(login.account()) && !it.isDisabled())
+                .orElseThrow(() ->
+                        new MailException(
+                                MailError.PERMISSION_DENIED,
+                                "The account was renamed or disabled: log in again"));
+    }
+
+    /** The login name and the aliases. A catch-all gives no right to the addresses of others. */
+    public List<String> addresses(Identity login) {
+        DirectoryEntry entry = entry(login);
+        return Stream.concat(
+                        Stream.of(entry.login()),
+                        entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))
+                .flatMap(it ->
+                        accounts.forms().of(it).stream()
+                                .filter(form -> form.value().indexOf('@') > 0)
+                                .limit(1))
+                // A name without a domain has the default one, unless another account has that
+                // form.
+                .filter(it ->
+                        entry.names().contains(it)
+                                || accounts.store().directory().find(it).isEmpty())
+                .map(LoginName::value)
+                .filter(it -> !it.startsWith("*@"))
+                .distinct()
+                .toList();
+    }
+
+    /** Those who act for a user, such as a program that moves mail, may not. */
+    public boolean maySend(Identity login) {
+        return !login.isReadOnly()
+                && (Set.of(Identity.PASSWORD, Identity.TOKEN).contains(login.credential())
+                        || accounts.appPasswords().list(login.account()).stream()
+                                .anyMatch(it ->
+                                        it.id().equals(login.credential())
+                                                && it.terms().access().sendsMail()));
+    }
+
+    /** In any case, and with either spelling of the domain. */
+    static boolean isAmong(List<String> own, String address) {
+        return own.stream()
+                .flatMap(it -> new LoginName(it).spellings().stream())
+                .anyMatch(it -> it.value().equals(address.toLowerCase(Locale.ROOT)));
+    }
+}

@@ -1,0 +1,72 @@
+package io.culver.node.jmap.send;
+
+import io.culver.accounts.store.Registry;
+import io.culver.model.AccountId;
+import io.culver.model.email.SetError;
+import io.culver.node.api.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Counts the recipients of each account in the last hour. The count is stored, so all nodes share
+ * it, and a restart keeps it.
+ */
+public record SentCounts(Registry registry, int perHour) {
+    /** The recipients of one minute. */
+    public record Minute(Instant begin, int recipients) {}
+
+    /** Those of an account. */
+    public record Hour(List<Minute> minutes) {}
+
+    /** A negative number takes back what was added for that time. Fails with {@code rateLimit}. */
+    void add(AccountId account, int recipients, Instant time) {
+        Instant minute = time.truncatedTo(ChronoUnit.MINUTES);
+        var _ =
+                table(account)
+                        .update(
+                                account.toString(),
+                                row -> {
+                                    NavigableMap<Instant, Integer> counts =
+                                            new TreeMap<>(Map.of(minute, recipients));
+                                    row.ifPresent(hour ->
+                                            hour.minutes.forEach(it ->
+                                                    counts.merge(
+                                                            it.begin,
+                                                            it.recipients,
+                                                            Integer::sum)));
+                                    counts.headMap(minute.minus(Duration.ofHours(1))).clear();
+                                    if (recipients > 0
+                                            && counts.values().stream().mapToLong(it -> it).sum()
+                                                    > perHour) {
+                                        throw new SetError(
+                                                "rateLimit",
+                                                "An account may send to "
+                                                        + perHour
+                                                        + " recipients in an hour");
+                                    }
+                                    return Optional.of(
+                                            new Hour(
+                                                    counts.entrySet().stream()
+                                                            .filter(it -> it.getValue() > 0)
+                                                            .map(it ->
+                                                                    new Minute(
+                                                                            it.getKey(),
+                                                                            it.getValue()))
+                                                            .toList()));
+                                });
+    }
+
+    public void forget(AccountId account) {
+        table(account).delete(account.toString());
+    }
+
+    private Table<Hour> table(AccountId account) {
+        return new Table<>(registry, Table.sectionOf("sent-", account), Hour.class);
+    }
+}

@@ -1,0 +1,41 @@
+package io.culver.mailbox.domain;
+
+import io.culver.model.EntryHash;
+import java.util.Optional;
+
+/**
+ * A commit while a {@link Request.Planned} is decided. If the plan throws, none of its entries is
+ * written.
+ */
+public interface OpenCommit {
+    /** The commit has no room for a further entry. */
+    final class Full extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        public Full() {
+            super("the commit is full", null, false, false);
+        }
+    }
+
+    /** With the entries so far, like {@link #hash} and {@link #history}. */
+    AccountState state();
+
+    EntryHash hash();
+
+    RecentChanges history();
+
+    /**
+     * The answer of the first entry, if an earlier attempt was committed. A further entry then
+     * fails with {@code OUTCOME_UNKNOWN}.
+     */
+    Optional<Answer> earlier();
+
+    /**
+     * Decides a request, and adds its entry if it needs one. Fails as the request, or with {@link
+     * Full}.
+     */
+    Answer add(Request request);
+
+    /** Takes back the entries of these steps if they throw. */
+    void atomically(Runnable steps);
+}

@@ -1,0 +1,108 @@
+package io.culver.mailbox.ingest;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.ThreadLinks;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MessageMeta;
+import io.culver.model.ThreadId;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+
+/**
+ * Keeps replies in the threads of their parents. All replies that arrive together cost one read and
+ * one write, and other messages nothing. For one thread.
+ */
+public final class ArrivingReplies {
+    private final MessageStore store;
+    private final AccountId account;
+    private final SequencedMap<EmailId, ThreadIds> replies = new LinkedHashMap<>();
+
+    public ArrivingReplies(MessageStore store, AccountId account) {
+        this.store = store;
+        this.account = account;
+    }
+
+    /** Notes a message, and returns the thread that follows from its header alone. */
+    public ThreadId add(EmailId email, MessageMeta meta) {
+        ThreadIds ids = ThreadIds.in(meta);
+        if (ids.root().isPresent()) {
+            replies.put(email, ids);
+        }
+        if (replies.size() > ThreadLinks.SLOTS / 4) {
+            replies.pollFirstEntry(); // of a whole account, the newest ones get replies
+        }
+        return ids.thread(email);
+    }
+
+    /** Gives new messages the threads of their parents, and links them. */
+    public void join(List<NewMessage> messages) {
+        if (replies.isEmpty()) {
+            return;
+        }
+        Map<Long, ThreadId> known = new HashMap<>();
+        store.threads()
+                .find(
+                        account,
+                        replies.values().stream()
+                                .flatMap(ThreadIds::all)
+                                .map(ThreadLinks::slot)
+                                .collect(Collectors.toSet()))
+                .forEach(it -> known.put(it.message(), it.thread()));
+        messages.replaceAll(it -> {
+            ThreadIds ids = replies.get(it.email());
+            if (ids == null) {
+                return it;
+            }
+            ThreadId thread =
+                    ids.all()
+                            .flatMap(id -> Stream.ofNullable(known.get(id)))
+                            .findFirst()
+                            .orElse(it.thread());
+            ids.own().ifPresent(own -> known.put(own, thread));
+            return new NewMessage(
+                    it.email(), it.size(), it.flags(), it.internalDate(), it.sentDate(), thread);
+        });
+        link(messages.stream());
+    }
+
+    /** Links the noted replies to the threads that they have in an account from another store. */
+    public void link(AccountState state) {
+        link(state.mailboxes().stream().flatMap(it -> NewMessage.stream(it.messages().all())));
+    }
+
+    /** Links the noted replies to the threads that they have among these messages. */
+    public void link(Stream<NewMessage> messages) {
+        if (replies.isEmpty()) {
+            return;
+        }
+        messages.flatMap(it ->
+                        Optional.ofNullable(replies.remove(it.email()))
+                                .flatMap(ThreadIds::own)
+                                .map(own -> new ThreadLinks.Link(own, it.thread()))
+                                .stream())
+                .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))
+                .forEach(some ->
+                        store.threads()
+                                .put(
+                                        account,
+                                        some.stream()
+                                                .collect(
+                                                        Collectors.toMap(
+                                                                it ->
+                                                                        ThreadLinks.slot(
+                                                                                it.message()),
+                                                                it -> it,
+                                                                (_, later) -> later))));
+    }
+}

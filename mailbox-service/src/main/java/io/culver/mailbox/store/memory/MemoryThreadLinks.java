@@ -1,0 +1,31 @@
+package io.culver.mailbox.store.memory;
+
+import io.culver.mailbox.store.ThreadLinks;
+import io.culver.model.AccountId;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/** Links in memory. */
+final class MemoryThreadLinks implements ThreadLinks {
+    private final Map<AccountId, Map<Integer, ThreadLinks.Link>> accounts =
+            new ConcurrentHashMap<>();
+
+    @Override
+    public List<ThreadLinks.Link> find(AccountId account, Set<Integer> slots) {
+        Map<Integer, ThreadLinks.Link> links = accounts.getOrDefault(account, Map.of());
+        return slots.stream().flatMap(it -> Stream.ofNullable(links.get(it))).toList();
+    }
+
+    @Override
+    public void put(AccountId account, Map<Integer, ThreadLinks.Link> links) {
+        accounts.computeIfAbsent(account, _ -> new ConcurrentHashMap<>()).putAll(links);
+    }
+
+    @Override
+    public void deleteAll(AccountId account) {
+        accounts.remove(account);
+    }
+}

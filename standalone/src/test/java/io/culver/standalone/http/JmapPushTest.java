@@ -1,0 +1,172 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.JmapUser.json;
+import static io.culver.testkit.Eventually.eventually;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.crypto.ECDSAVerifier;
+import com.nimbusds.jwt.SignedJWT;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.interfaces.ECPublicKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Isolated("changes the certificates that the process trusts")
+class JmapPushTest extends JmapFixture {
+    private static final String TYPE = "PushSubscription";
+    private final PushService service = new PushService();
+
+    JmapPushTest() throws IOException, GeneralSecurityException {}
+
+    @Override
+    Map<String, Object> settings(Path data) {
+        return Map.of("culver.http.private-targets", "127.0.0.1,::1");
+    }
+
+    @AfterAll
+    void stopService() {
+        service.close();
+    }
+
+    private String at(String path) {
+        return "deviceClientId: 'd', url: '" + service.origin() + path + "', " + service.keys();
+    }
+
+    private String subscribe(JmapUser user, String properties) throws Exception {
+        String id = user.create(TYPE, properties);
+        JsonNode push = service.decrypt(service.pushes.take());
+        assertEquals(
+                List.of("PushVerification", id),
+                List.of(push.path("@type").asText(), push.path("pushSubscriptionId").asText()));
+        assertTrue(push.path("verificationCode").asText().length() >= 32);
+        assertEquals(
+                "", user.update(TYPE, id, "verificationCode: " + push.path("verificationCode")));
+        return id;
+    }
+
+    private static List<String> ids(JmapUser user) {
+        return user.call(TYPE + "/get", "").findValuesAsText("id");
+    }
+
+    /**
+     * Subscriptions get their pushes in the order of their creation. RFC 8620 §7.1, §7.2, §7.2.2,
+     * §8.6, §8.7; RFC 8292 §2
+     */
+    @Test
+    void pushesEncryptedAndSignedToVerifiedAddressesOnly() throws Exception {
+        String unverified = ada.create(TYPE, at("/unverified"));
+        service.pushes.take();
+        assertEquals(
+                "invalidProperties verificationCode",
+                ada.update(TYPE, unverified, "verificationCode: 'guess'"));
+        assertEquals(
+                "",
+                ada.update(
+                        TYPE, subscribe(ada, at("/expired")), "expires: '2020-01-01T00:00:00Z'"));
+        subscribe(ada, at("/mail") + ", types: ['EmailDelivery']");
+        ada.imap("CREATE a");
+        ada.append("INBOX", "A: b\n\n");
+        PushService.Push push = service.pushes.take();
+        assertEquals("/mail", push.path());
+        assertEquals(
+                json(
+                        "{'@type': 'StateChange', changed: {"
+                                + ada.account()
+                                + ": {EmailDelivery: '"
+                                + ada.state()
+                                + "'}}}"),
+                service.decrypt(push));
+        assertEquals(
+                List.of("application/json", "aes128gcm", "604800"),
+                Stream.of("Content-Type", "Content-Encoding", "TTL")
+                        .map(push.headers()::getFirst)
+                        .toList());
+        String key = ada.session().findValue("applicationServerKey").asText();
+        SignedJWT token =
+                SignedJWT.parse(
+                        String.valueOf(push.headers().getFirst("Authorization"))
+                                .replaceFirst("^vapid t=(.*), k=" + key + "$", "$1"));
+        assertTrue(
+                token.verify(
+                        new ECDSAVerifier(
+                                (ECPublicKey) service.key(Base64.getUrlDecoder().decode(key)))));
+        assertEquals(List.of(service.origin()), token.getJWTClaimsSet().getAudience());
+    }
+
+    /** RFC 8620 §7.2 */
+    @Test
+    void pausesAfter429AndEndsAt410() throws Exception {
+        subscribe(ada, at("/"));
+        service.statuses.addAll(List.of(429, 410));
+        ada.imap("CREATE a");
+        PushService.Push refused = service.pushes.take();
+        ada.imap("CREATE b");
+        assertTrue(
+                service.pushes.take().nanos() - refused.nanos() > Duration.ofSeconds(4).toNanos());
+        eventually(() -> ids(ada).isEmpty());
+    }
+
+    /** RFC 8620 §7.2, §7.2.1 */
+    @Test
+    void aSubscriptionBelongsToItsCredentialAndEndsWithIt() throws Exception {
+        JmapUser phone = ada.withAppPassword(root, "readOnly");
+        String ofPhone = subscribe(phone, at("/phone"));
+        String own = subscribe(ada, at("/own") + ", expires: '2999-01-01T00:00:00Z'");
+        assertEquals(List.of(own), ids(ada));
+        assertEquals("notFound", ada.destroy(TYPE, ofPhone));
+        assertEquals("forbidden", ada.error(TYPE + "/get", "properties: ['url']"));
+        assertEquals("invalidProperties url", ada.update(TYPE, own, "url: 'https://localhost/'"));
+        JsonNode shown = ada.call(TYPE + "/get", "").at("/list/0");
+        assertFalse(shown.has("url") || shown.has("keys"));
+        assertEquals(
+                7,
+                Duration.between(
+                                Instant.now().minusSeconds(3_600),
+                                Instant.parse(shown.path("expires").asText()))
+                        .toDays());
+        api.call(root, "account app-password revoke", "account", ada.name(), "name", "readOnly")
+                .ok();
+        ada.imap("CREATE a");
+        assertEquals("/own", service.pushes.take().path());
+        api.call(root, "account password", "account", ada.name(), "hash", "{PLAIN}another").ok();
+        assertEquals(List.of(), ids(new JmapUser(api, ada.name(), ada.account(), "another")));
+    }
+
+    /** RFC 8620 §7.2, §8.6 */
+    @Test
+    void refusesPrivateAddressesWrongKeysAndFloods() throws InterruptedException {
+        for (String it : List.of("https://127.0.0.2", "http://localhost", "https://a@localhost")) {
+            assertEquals(
+                    "invalidProperties url",
+                    ada.tryCreate(TYPE, at("/").replace("https://localhost", it)));
+        }
+        assertEquals(
+                "invalidProperties keys",
+                ada.tryCreate(
+                        TYPE, at("/").replaceFirst("(p256dh: '..).{20}", "$1" + "A".repeat(20))));
+        assertEquals(
+                "invalidProperties verificationCode",
+                ada.tryCreate(TYPE, at("/") + ", verificationCode: 'a'"));
+        for (int i = 0; i < 20; i++) {
+            if (i == 16) {
+                assertEquals("overQuota", ada.tryCreate(TYPE, at("/")));
+                ids(ada).forEach(it -> assertEquals("", ada.destroy(TYPE, it)));
+            }
+            ada.create(TYPE, at("/"));
+            service.pushes.take();
+        }
+        assertEquals("rateLimit", ada.tryCreate(TYPE, at("/")));
+    }
+}
