@@ -557,6 +557,26 @@
         <version>${tika.version}</version>
       </dependency>
       <dependency>
+        <groupId>rs.ltt.jmap</groupId>
+        <artifactId>jmap-mua</artifactId>
+        <version>0.8.13</version>
+        <exclusions>
+          <!-- The tests have later versions of these. -->
+          <exclusion>
+            <groupId>com.squareup.okhttp3</groupId>
+            <artifactId>okhttp</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>org.jetbrains.kotlin</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.code.gson</groupId>
+            <artifactId>gson</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>no.nav.security</groupId>
         <artifactId>mock-oauth2-server</artifactId>
         <version>6.0.2</version>

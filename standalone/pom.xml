@@ -416,6 +416,11 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>rs.ltt.jmap</groupId>
+          <artifactId>jmap-mua</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>no.nav.security</groupId>
           <artifactId>mock-oauth2-server</artifactId>
           <scope>test</scope>

@@ -70,7 +70,7 @@ culver:
     trusted-proxies: ""
     # How many requests a second one front end accepts with one token. Further requests get the status 429.
     calls-per-second: 100
-    # Private networks in which HTTP callers may name a receiver of events or a server to import from,
+    # Private networks in which HTTP callers may name a receiver of events, a push service or a server to import from,
     # comma-separated. Loopback counts as a private network. Set this key on the mailbox nodes.
     private-targets: ""
     # The retentions that an administrator of only some domains may give to an account. Set these keys on the
@@ -169,7 +169,7 @@ culver:
     # Networks of proxies that may report, by the command XCLIENT, for which client they deliver.
     # Comma-separated. See docs/integrating/delivery.md#tls-and-proxies.
     xclient-from: ""
-    # The MTA that sends the redirects and replies of users' Sieve scripts, as `host:port`, such as
+    # The MTA that sends the redirects and replies of users' Sieve scripts, and mail from JMAP, as `host:port`, such as
     # `127.0.0.1:25`. If empty, such mail is not sent, and redirected messages stay in INBOX. See
     # docs/integrating/sieve.md.
     relay: ""

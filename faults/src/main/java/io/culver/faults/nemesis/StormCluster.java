@@ -301,7 +301,9 @@ public final class StormCluster implements AutoCloseable {
     }
 
     List<InetSocketAddress> jmapEndpoints() {
-        return jmapPorts.stream().map(it -> new InetSocketAddress(HOST, it)).toList();
+        return jmapPorts.stream()
+                .map(it -> new InetSocketAddress(InetAddress.ofLiteral(HOST), it))
+                .toList();
     }
 
     /** The store and its version. */

@@ -130,18 +130,7 @@ public final class Submissions {
                                 call.rows(List.of(it.text())).stream()
                                         .findAny()
                                         .orElseThrow(() -> it.invalid("the id of an email")));
-        Optional<MailEnvelope> envelope =
-                wrong.find(
-                        given,
-                        "envelope",
-                        it -> {
-                            it.allow("mailFrom rcptTo");
-                            return new MailEnvelope(
-                                    address(it.get("mailFrom")),
-                                    it.get("rcptTo").list().stream()
-                                            .map(Submissions::address)
-                                            .toList());
-                        });
+        Optional<MailEnvelope> envelope = wrong.find(given, "envelope", Submissions::envelope);
         wrong.refuse();
         MailEnvelope used;
         try {
@@ -178,6 +167,13 @@ public final class Submissions {
                     .set("rcptTo", Ijson.array(used.recipients().stream().map(address)));
         }
         return sent;
+    }
+
+    private static MailEnvelope envelope(Given it) {
+        it.allow("mailFrom rcptTo");
+        return new MailEnvelope(
+                address(it.get("mailFrom")),
+                it.get("rcptTo").list().stream().map(Submissions::address).toList());
     }
 
     private static String address(Given it) {

@@ -27,6 +27,9 @@ import io.culver.proto.UidSetCodec;
 import io.culver.proto.mailbox.v1.CopyRequest;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.DescribeResponse;
+import io.culver.proto.mailbox.v1.EditMailboxesRequest;
+import io.culver.proto.mailbox.v1.EmailStateRequest;
+import io.culver.proto.mailbox.v1.EmailsGrpc;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
 import io.culver.proto.mailbox.v1.FetchRequest;
 import io.culver.proto.mailbox.v1.MoveRequest;
@@ -38,6 +41,7 @@ import io.culver.proto.model.v1.ModelProto;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -119,6 +123,58 @@ class CassandraStatementsIT {
                 STATEMENTS.of(() -> {
                     var _ = running.append("Drafts", RunningService.mail("x".repeat(20_000)));
                 }));
+    }
+
+    @Test
+    void aReplyAlsoReadsAndWritesItsThread() throws Throwable {
+        var _ = running.append("Junk", RunningService.mail("first"));
+        assertEquals(
+                List.of(METADATA, "SELECT statements.thread_link", "statements", COMMIT).stream()
+                        .sorted()
+                        .toList(),
+                STATEMENTS
+                        .of(() -> {
+                            var _ =
+                                    running.append(
+                                            "Junk",
+                                            "Message-ID: <b@x>\r\nReferences: <a@x>\r\n\r\n"
+                                                    .getBytes(StandardCharsets.US_ASCII));
+                        })
+                        .stream()
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void jmapReadsAStateAndCommitsSeveralEntriesByOneStatementEach() throws Throwable {
+        var emails = EmailsGrpc.newBlockingStub(running.mailboxes().getChannel());
+        var _ = idOf("INBOX");
+        assertEquals(
+                List.of("SELECT statements.account_log"),
+                STATEMENTS.of(() -> {
+                    var _ =
+                            emails.state(
+                                    EmailStateRequest.newBuilder()
+                                            .setAccountId(running.account)
+                                            .build());
+                }));
+        assertEquals(
+                List.of(COMMIT),
+                STATEMENTS.of(() ->
+                        assertTrue(
+                                emails.editMailboxes(
+                                                EditMailboxesRequest.newBuilder()
+                                                        .setAccountId(running.account)
+                                                        .setOpId(RunningService.newOp())
+                                                        .addEdits(
+                                                                EditMailboxesRequest.Edit
+                                                                        .newBuilder()
+                                                                        .setKind("CREATE")
+                                                                        .setName("new")
+                                                                        .setSortOrder(1)
+                                                                        .setIsSubscribed(true))
+                                                        .build())
+                                        .getHasEffect())));
     }
 
     /** One statement returns the metadata of many messages, and one their octets. */

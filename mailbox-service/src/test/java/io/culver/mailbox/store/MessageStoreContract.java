@@ -21,6 +21,7 @@ import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import io.culver.model.RawText;
 import io.culver.model.Span;
+import io.culver.model.ThreadId;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,6 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +48,30 @@ public abstract class MessageStoreContract {
         MessageMeta meta = meta("one");
         messages().put(account, id, meta);
         assertEquals(Map.of(id, meta), found(account, List.of(id)));
+    }
+
+    @Test
+    void linksReplaceEachOtherAndEndWithTheirAccount() {
+        ThreadLinks links = messages().threads();
+        var other = new AccountId(UUID.randomUUID());
+        var last = new ThreadLinks.Link(-1, new ThreadId(-2));
+        Map<Integer, ThreadLinks.Link> many =
+                IntStream.range(0, 1_000)
+                        .boxed()
+                        .collect(
+                                Collectors.toMap(
+                                        it -> it, it -> new ThreadLinks.Link(it, new ThreadId(7))));
+        links.put(account, many);
+        assertEquals(Set.copyOf(many.values()), Set.copyOf(links.find(account, many.keySet())));
+        links.put(account, Map.of(0, last));
+        links.put(account, Map.of(ThreadLinks.slot(-1), last));
+        links.put(other, Map.of(0, last));
+        Set<Integer> ends = Set.of(0, 1_000, ThreadLinks.SLOTS - 1);
+        assertEquals(List.of(last, last), links.find(account, ends));
+        links.deleteAll(account);
+        assertEquals(List.of(), links.find(account, ends));
+        assertEquals(List.of(), links.find(account, many.keySet()));
+        assertEquals(List.of(last), links.find(other, ends));
     }
 
     @Test

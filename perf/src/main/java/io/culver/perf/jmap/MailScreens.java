@@ -66,7 +66,7 @@ final class MailScreens {
         for (int i = 0; i < NEW; i++) {
             imap.append(
                             "INBOX",
-                            ("From: a@example.org\r\nMessage-ID: <%1$s@example.org>\r\nSubject: %1$s\r\n\r\nNew mail.\r\n")
+                            "From: a@example.org\r\nMessage-ID: <%1$s@example.org>\r\nSubject: %1$s\r\n\r\nNew mail.\r\n"
                                     .formatted(round + "." + i)
                                     .getBytes(StandardCharsets.US_ASCII))
                     .orThrow();

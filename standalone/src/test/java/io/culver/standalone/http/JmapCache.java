@@ -40,7 +40,7 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
                         "Email filter: {notKeyword: '$seen'}, collapseThreads: true",
                         "Email sort: [{property: 'someInThreadHaveKeyword', keyword: 'a'}]",
                         "Email filter: {allInThreadHaveKeyword: '$seen'}",
-                        "Mailbox sort: [{property: 'name'}], sortAsTree: true",
+                        "Mailbox sort: [{property: 'sortOrder'}, {property: 'name'}], sortAsTree: true",
                         "Mailbox filter: {isSubscribed: false}, filterAsTree: true")) {
             String[] query = it.split(" ", 2);
             cache.lists.put(

@@ -2,9 +2,11 @@ package io.culver.standalone.http;
 
 import static io.culver.standalone.http.JmapUser.json;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.testkit.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,14 +15,18 @@ import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,7 +36,7 @@ class JmapCoreTest extends JmapFixture {
                 .status();
     }
 
-    /** RFC 8620 §1.7, §2, §3.4 */
+    /** RFC 8620 §1.7, §2, §3.3, §3.4 */
     @Test
     void theSessionNeedsALoginAndHasAbsoluteAddresses() {
         JsonNode session = ada.session();
@@ -58,6 +64,72 @@ class JmapCoreTest extends JmapFixture {
                                         .encodeToString(
                                                 (ada.name() + ":" + ServedApi.PASSWORD)
                                                         .getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /** RFC 8620 §2, §3.1, §6.1, §6.2, §7.3, §8.3; RFC 8621 §1.3.1 */
+    @Test
+    void theSessionNamesLimitsAndVariables() {
+        JsonNode session = ada.session();
+        assertEquals(
+                json(
+                        "{maxSizeUpload: 52428800, maxConcurrentUpload: 4, maxSizeRequest: 10000000, maxConcurrentRequests: 8, maxCallsInRequest: 32,"
+                                + " maxObjectsInGet: 2000, maxObjectsInSet: 500, collationAlgorithms: ['i;unicode-casemap']}"),
+                session.findValue("urn:ietf:params:jmap:core"));
+        assertEquals(
+                json(
+                        "{maxMailboxesPerEmail: 20, maxMailboxDepth: 32, maxSizeMailboxName: 255, maxSizeAttachmentsPerEmail: 36700160, mayCreateTopLevelMailbox: true}"),
+                session.path("accounts")
+                        .findValue("urn:ietf:params:jmap:mail")
+                        .<ObjectNode>deepCopy()
+                        .without("emailQuerySortOptions"));
+        assertTrue(
+                JmapUser.texts(session.findValue("emailQuerySortOptions")).contains("receivedAt"));
+        assertEquals(
+                List.of("accountId blobId name type ", "accountId ", "types closeafter ping "),
+                Stream.of("downloadUrl", "uploadUrl", "eventSourceUrl")
+                        .map(it -> session.path(it).asText().replaceAll("[^{]*\\{(\\w+)}", "$1 "))
+                        .toList());
+        assertEquals(
+                Optional.of("application/json"),
+                api.send(
+                                ada.request("/jmap/api")
+                                        .header("Content-Type", "application/json")
+                                        .POST(
+                                                HttpRequest.BodyPublishers.ofString(
+                                                        json("{using: [], methodCalls: []}")
+                                                                .toString())),
+                                HttpResponse.BodyHandlers.discarding())
+                        .headers()
+                        .firstValue("Content-Type"));
+    }
+
+    /** RFC 8620 §2; RFC 9698 §4 */
+    @Test
+    void offersNothingThatIsNotSetUpAndBoundsConnections(@TempDir Path data) throws IOException {
+        try (ServedApi other =
+                JmapUser.serve(
+                        data, Map.of("culver.lmtp.relay", "", "culver.jmap.connections", 1))) {
+            other.call(
+                            other.administrator("root", false, false),
+                            "account add",
+                            "account",
+                            "a",
+                            "hash",
+                            ServedApi.HASH)
+                    .ok();
+            var user = new JmapUser(other, "a", "");
+            JsonNode session = user.session();
+            assertFalse(
+                    session.toString().contains("submission")
+                            || user.imapResponse("CAPABILITY").contains("JMAP"));
+            try (var second =
+                    new Socket(
+                            InetAddress.getLoopbackAddress(),
+                            other.server.jmap().orElseThrow().getPort())) {
+                second.setSoTimeout(60_000);
+                assertEquals(-1, second.getInputStream().read());
+            }
+        }
     }
 
     @Test
@@ -118,7 +190,7 @@ class JmapCoreTest extends JmapFixture {
                                 .replace("urn:ietf:params:jmap:error:", ""));
     }
 
-    /** RFC 8620 §1.5, §3.6.1 */
+    /** RFC 8620 §1.5, §3.1, §3.6.1 */
     @Test
     void refusesWhatIsNoRequest() {
         for (String it :
@@ -208,7 +280,7 @@ class JmapCoreTest extends JmapFixture {
         assertEquals("requestTooLarge", ada.calls(calls.toString()).findValue("type").asText());
     }
 
-    /** RFC 8620 §3.9, §5.1, §5.2, §5.5, §5.6; RFC 8621 §4.2, §4.4 */
+    /** RFC 8620 §1.2, §1.3, §1.4, §3.9, §5.1, §5.2, §5.5, §5.6; RFC 8621 §4.2, §4.4 */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -147,6 +147,11 @@ class JmapCreationTest extends JmapFixture {
                         .elements()
                         .next();
         assertEquals("Text", download(inner.at("/textBody/0")));
+        assertKeepsAttachmentWhenReplaced(email, name, file);
+    }
+
+    private void assertKeepsAttachmentWhenReplaced(JsonNode email, String name, String file) {
+        String id = email.path("id").asText();
         JsonNode next =
                 ada.call(
                                 "Email/set",

@@ -3,11 +3,13 @@ package io.culver.standalone.http;
 import static io.culver.standalone.http.JmapUser.json;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -18,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JmapMessageTest extends JmapFixture {
-    /** A tilde stands for a line end. RFC 8621 §4.1.2, §4.1.3 */
+    /** A tilde stands for a line end. RFC 8621 §4.1.2.1, §4.1.2.2, §4.1.2.3, §4.1.2.4, §4.1.3 */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -197,5 +199,43 @@ class JmapMessageTest extends JmapFixture {
         assertEquals(404, api.send(ada.download(blob + "-3")).status());
         ada.imap("SELECT INBOX", "STORE 1 FLAGS \\Deleted");
         assertEquals(404, api.send(ada.download(blob)).status());
+    }
+
+    /** RFC 8620 §3.5; RFC 8621 §4.1.4, §4.2, §4.4.1 */
+    @Test
+    void hasTheDefaultPropertiesAndFindsTextInAllAddresses() {
+        String id =
+                ada.append(
+                        "INBOX",
+                        "From: one@x\nTo: two@x\nCc: three@x\nBcc: four@x\nSubject: five\n\n"
+                                + "word ".repeat(100));
+        JsonNode email = ada.call("Email/get", "").at("/list/0");
+        assertEquals(
+                email,
+                ada.email(id, "properties: null, fetchAllBodyValues: false, maxBodyValueBytes: 0"));
+        assertEquals(
+                "id blobId threadId mailboxIds keywords size receivedAt messageId inReplyTo references sender from to cc bcc"
+                        + " replyTo subject sentAt hasAttachment preview bodyValues textBody htmlBody attachments",
+                email.propertyStream().map(Map.Entry::getKey).collect(Collectors.joining(" ")));
+        assertTrue(email.path("preview").asText().matches("word.{0,252}"));
+        assertEquals(
+                List.of(id),
+                JmapUser.texts(
+                        ada.call("Email/query", "filter: {text: 'one two three four five'}")
+                                .path("ids")));
+    }
+
+    /** RFC 8621 §4.1.2.1 */
+    @Test
+    void dropsNul() {
+        assertEquals(
+                " ab",
+                ada.call(
+                                "Email/parse",
+                                "properties: ['header:X'], blobIds: ['"
+                                        + ada.upload("X: a\0b\r\n\r\n")
+                                        + "']")
+                        .findValue("header:X")
+                        .asText());
     }
 }

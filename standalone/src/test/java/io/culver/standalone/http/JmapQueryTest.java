@@ -38,7 +38,7 @@ class JmapQueryTest extends JmapFixture {
         return ids;
     }
 
-    /** RFC 8620 §5.5; RFC 8621 §4.4 */
+    /** RFC 8620 §5.5; RFC 8621 §4.4.1, §4.4.2 */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -63,6 +63,8 @@ class JmapQueryTest extends JmapFixture {
                     sort: [{property: 'receivedAt'}], collapseThreads: true                          | AC
                     position: -2, limit: 1, anchorOffset: 1                                          | B
                     position: 7                                                                      | ``
+                    sort: [{property: 'someInThreadHaveKeyword', keyword: '$seen'}, {property: 'sentAt'}] | CBA
+                    sort: [{property: 'allInThreadHaveKeyword', keyword: '$seen'}, {property: 'sentAt'}] | BCA
                     anchor: FIRST, anchorOffset: -1, position: 7                                     | BA
                     """)
     void findsEmails(String arguments, String expected) {

@@ -3,6 +3,7 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.model.AnnotationName;
 import io.culver.testkit.imap.ImapClient;
 import io.micrometer.core.instrument.Counter;
@@ -24,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * IMAP changes an account at random. A client that catches up from any earlier state equals a fresh
- * read.
+ * IMAP and JMAP change an account at random. A client that catches up from any earlier state equals
+ * a fresh read.
  */
 class JmapSyncTest extends JmapFixture {
     private static final List<String> MAILBOXES =
@@ -48,6 +49,7 @@ class JmapSyncTest extends JmapFixture {
                 for (int i = 0; i < 6; i++) {
                     change(imap, random, guest);
                 }
+                changeByJmap(random);
                 for (JmapUser user : List.of(ada, guest)) {
                     JmapCache now = JmapCache.read(user);
                     now.assertCounts();
@@ -84,6 +86,33 @@ class JmapSyncTest extends JmapFixture {
 
     private static <T> T pick(RandomGenerator random, List<T> values) {
         return values.get(random.nextInt(values.size()));
+    }
+
+    private void changeByJmap(RandomGenerator random) {
+        List<String> mailboxes = JmapUser.texts(ada.call("Mailbox/query", "").path("ids"));
+        String id = "M" + random.nextInt(1, 12);
+        JsonNode wanted =
+                JmapUser.json(
+                        "{id: '%s', mailboxIds: {%s: true, %s: true}, keywords: {%s}}"
+                                .formatted(
+                                        id,
+                                        pick(random, mailboxes),
+                                        pick(random, mailboxes),
+                                        pick(
+                                                random,
+                                                List.of(
+                                                        "",
+                                                        "$seen: true",
+                                                        "a: true, $draft: true"))));
+        if (JmapUser.refusal(ada.call("Email/set", "update: {" + id + ": " + wanted + "}"))
+                .isEmpty()) {
+            assertEquals(wanted, ada.email(id, "properties: ['mailboxIds', 'keywords']"));
+        } else {
+            assertEquals(
+                    "",
+                    ada.update(
+                            "Mailbox", pick(random, mailboxes), "sortOrder: " + random.nextInt(3)));
+        }
     }
 
     /** Some are refused, such as for a mailbox that was deleted. */

@@ -11,6 +11,7 @@ import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -19,6 +20,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,6 +178,38 @@ class StandbyTest {
         assertEquals(Map.of("1", "one", "2", "two", "3", "three"), words(first, ADA));
         assertEquals(Map.of(), words(first, "gone"));
         first.must("account verify --all --content");
+    }
+
+    private static void reply(Site site, int number) {
+        try (ImapClient client = site.logIn(BOB)) {
+            client.append(
+                            "INBOX",
+                            ("Message-ID: <"
+                                            + number
+                                            + "@x>\r\nIn-Reply-To: <"
+                                            + (number - 1)
+                                            + "@x>\r\n\r\n")
+                                    .getBytes(StandardCharsets.US_ASCII))
+                    .orThrow();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aThreadContinuesAtTheOtherSite() throws IOException {
+        reply(first, 1);
+        pair();
+        reply(first, 2);
+        SiteSwitch.hand(first, second);
+        reply(second, 3);
+        assertEquals(
+                1,
+                Pattern.compile("T[0-9a-f]{16}")
+                        .matcher(imap(second, BOB, "EXAMINE INBOX", "FETCH 1:3 THREADID"))
+                        .results()
+                        .map(MatchResult::group)
+                        .distinct()
+                        .count());
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.culver.standalone.server;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.unboundid.ldap.listener.InMemoryDirectoryServer;
 import com.unboundid.ldap.listener.InMemoryDirectoryServerConfig;
 import com.unboundid.ldap.listener.InMemoryListenerConfig;
@@ -8,7 +10,10 @@ import com.unboundid.ldif.LDIFException;
 import io.culver.standalone.config.Settings;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,6 +63,19 @@ class IdentitiesTest {
                         Base64.getEncoder()
                                 .encodeToString(message.getBytes(StandardCharsets.US_ASCII));
                 client.command("AUTHENTICATE XOAUTH2 " + encoded).orThrow();
+                URLConnection jmap =
+                        URI.create(
+                                        "http://127.0.0.1:"
+                                                + server.jmap().orElseThrow().getPort()
+                                                + "/.well-known/jmap")
+                                .toURL()
+                                .openConnection();
+                jmap.setRequestProperty("Authorization", "Bearer " + token);
+                try (InputStream session = jmap.getInputStream()) {
+                    assertTrue(
+                            new String(session.readAllBytes(), StandardCharsets.UTF_8)
+                                    .contains("\"username\":\"ada\""));
+                }
                 client.command("SELECT INBOX").orThrow();
             }
             try (ImapClient client = connect(server)) {
@@ -142,6 +160,8 @@ class IdentitiesTest {
                         Map.entry("culver.store", "memory"),
                         Map.entry("culver.data", data.toString()),
                         Map.entry("culver.imap.port", 0),
+                        Map.entry("culver.jmap.enabled", true),
+                        Map.entry("culver.jmap.port", 0),
                         Map.entry("culver.imap.insecure-plaintext-login", true),
                         Map.entry("culver.oidc.issuer", provider.issuerUrl(ISSUER).toString()),
                         Map.entry("culver.oidc.authority", authority.toString()),

@@ -76,7 +76,11 @@ class JmapClusterTest {
                     http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
             assertTrue(session.contains("https://jmap.example.org/jmap/api"), session);
             String calls =
-                    "{'using': ['urn:ietf:params:jmap:mail'], 'methodCalls': [['Mailbox/get', {@}, 'a'], ['Email/query', {@}, 'b'], ['Email/get', {@, 'ids': ['M1']}, 'c']]}"
+                    "{'using': ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail'], 'methodCalls': [['Mailbox/get', {@}, 'a'], ['Email/query', {@}, 'b'], ['Email/get', {@, 'ids': ['M1']}, 'c'],"
+                            .concat(
+                                    "['Mailbox/set', {@, 'create': {'m': {'name': 'm'}}}, 'd'], ['Email/set', {@, 'create': {'e': {'mailboxIds': {'#m': true}}}}, 'e'],")
+                            .concat(
+                                    "['Blob/copy', {@, '#fromAccountId': {'resultOf': 'e', 'name': 'Email/set', 'path': '/accountId'}, 'blobIds': ['B1']}, 'f']]}")
                             .replace(
                                     "@",
                                     session.replaceFirst(
@@ -90,7 +94,11 @@ class JmapClusterTest {
                                             .build(),
                                     HttpResponse.BodyHandlers.ofString())
                             .body();
-            assertTrue(response.contains("INBOX") && !response.contains("error"), response);
+            assertTrue(
+                    response.contains("INBOX")
+                            && response.contains("\"B1\":\"U")
+                            && !response.contains("error"),
+                    response);
         }
     }
 }

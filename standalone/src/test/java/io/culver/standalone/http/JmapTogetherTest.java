@@ -1,0 +1,174 @@
+package io.culver.standalone.http;
+
+import static io.culver.standalone.http.JmapUser.texts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.culver.model.LoginName;
+import io.culver.node.api.StoredFile;
+import io.culver.node.transfer.PackAccount;
+import io.culver.node.transfer.UnpackAccount;
+import io.culver.testkit.imap.ImapClient;
+import io.culver.testkit.net.FakeRspamd;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Semaphore;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+/** JMAP where it meets the other features. */
+class JmapTogetherTest extends JmapFixture {
+    private final FakeRspamd rspamd = new FakeRspamd();
+
+    @Override
+    Map<String, Object> settings(Path data) throws IOException {
+        return Map.of(
+                "culver.spam.rspamd",
+                rspamd.start().address().toString(),
+                "culver.jmap.url",
+                "https://jmap.example.org",
+                "culver.store",
+                "embedded");
+    }
+
+    @AfterAll
+    void stopFilter() {
+        rspamd.close();
+    }
+
+    @Test
+    void aChangeTeachesTheSpamFilterMakesEventsAndCanBeUndone() throws InterruptedException {
+        var lessons = new Semaphore(0);
+        rspamd.answer(_ -> {
+            lessons.release();
+            return FakeRspamd.Reply.LEARNED;
+        });
+        String id = ada.append("INBOX", "Subject: offer\n\nText\n");
+        assertEquals("", ada.update("Email", id, ada.into("Junk")));
+        lessons.acquire();
+        assertEquals("", ada.destroy("Email", id));
+        String state = ada.state();
+        assertEquals(
+                List.of("moved", "deleted"),
+                api.call(root, "event list", "account", ada.name(), "since", 0)
+                        .ok()
+                        .path("events")
+                        .valueStream()
+                        .map(it -> it.path("kind").asText())
+                        .toList()
+                        .reversed()
+                        .subList(0, 2)
+                        .reversed());
+        String token = api.logIn(ada.name(), ada.password());
+        JsonNode row = api.call(token, "timeline show", "account", ada.name()).ok().at("/rows/0");
+        assertTrue(row.path("by").toString().contains("Java-http-client"), row::toString);
+        api.awaited(
+                        token,
+                        api.call(
+                                token,
+                                "timeline undo",
+                                "account",
+                                ada.name(),
+                                "row",
+                                row.path("id").asText()))
+                .ok();
+        assertEquals(
+                List.of(id),
+                texts(ada.call("Email/changes", "sinceState: '" + state + "'").path("created")));
+    }
+
+    /** RFC 9698 §3, §4; rule L13 */
+    @Test
+    void imapNamesTheSession() {
+        assertTrue(ada.imapResponse("CAPABILITY").contains(" JMAPACCESS"));
+        assertEquals(
+                "* JMAPACCESS \"https://jmap.example.org/.well-known/jmap\"",
+                ada.imapResponse("GETJMAPACCESS"));
+    }
+
+    private static String reply(JmapUser user, int number) {
+        return user.append(
+                "INBOX",
+                "Message-ID: <"
+                        + number
+                        + "@x>\n"
+                        + (number == 0 ? "" : "In-Reply-To: <" + (number - 1) + "@x>\n")
+                        + "\n");
+    }
+
+    /** Ids stay, and none is given again. RFC 8620 §1.6.2, §1.6.3; RFC 8621 §3 */
+    @Test
+    void threadsAndIdentitiesContinueAfterAnUnpackButStatesDoNot() {
+        List<String> ids = new ArrayList<>(List.of(reply(ada, 0), reply(ada, 1), reply(ada, 2)));
+        String identity = ada.create("Identity", "email: '" + ada.name() + "'");
+        StoredFile pack = api.run(new PackAccount(new LoginName(ada.name()))).file().orElseThrow();
+        String lost = ada.append("INBOX", "A: b\n\n");
+        String state = ada.state();
+        api.call(root, "account delete", "account", ada.name()).ok();
+        var _ = api.run(new UnpackAccount(pack, true, true));
+        ids.add(reply(ada, 3));
+        assertFalse(ids.contains(lost));
+        assertEquals(
+                List.of(ids),
+                ada.call("Thread/get", "").findValues("emailIds").stream()
+                        .map(JmapUser::texts)
+                        .toList());
+        assertEquals("", ada.destroy("Identity", identity));
+        assertEquals(
+                "cannotCalculateChanges",
+                ada.error("Email/changes", "sinceState: '" + state + "'"));
+        assertEquals("stateMismatch", ada.error("Email/set", "ifInState: '" + state + "'"));
+    }
+
+    @Test
+    void aRenamedAccountDoesNotSendUnderItsFormerName() {
+        String mail =
+                "emailId: '"
+                        + ada.append("Drafts", "From: " + ada.name() + "\nTo: b@x\n\n")
+                        + "', identityId: ";
+        var _ =
+                api.call(
+                                root,
+                                "account rename",
+                                "account",
+                                ada.name(),
+                                "newName",
+                                "new" + ada.name())
+                        .ok();
+        assertEquals("forbidden", ada.error("EmailSubmission/set", ""));
+        var renamed = new JmapUser(api, "new" + ada.name(), ada.account());
+        assertEquals(
+                "forbiddenFrom",
+                renamed.tryCreate(
+                        "EmailSubmission",
+                        mail + renamed.call("Identity/get", "").at("/list/0/id")));
+    }
+
+    /** RFC 8620 §8.5; RFC 8621 §3 */
+    @Test
+    void aThreadOfFiftyThousandIsListedAndChanged() {
+        String message = "References: <root@x>\r\n\r\n";
+        try (ImapClient imap = api.imap(ada.name())) {
+            for (int i = 0; i < 50; i++) {
+                imap.command(
+                                "APPEND INBOX"
+                                        + (" {" + message.length() + "+}\r\n" + message)
+                                                .repeat(1_000))
+                        .orThrow();
+            }
+        }
+        JsonNode ids = ada.call("Thread/get", "").at("/list/0/emailIds");
+        String state = ada.state();
+        assertEquals(50_000, ids.size());
+        assertEquals("", ada.destroy("Email", ids.path(0).asText()));
+        assertEquals(
+                1,
+                ada.call("Thread/changes", "sinceState: '" + state + "'").path("updated").size());
+        assertEquals("requestTooLarge", ada.error("Email/get", "ids: " + ids));
+    }
+}
