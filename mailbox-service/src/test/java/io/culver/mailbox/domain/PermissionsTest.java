@@ -24,7 +24,6 @@ import io.culver.model.RightsChange;
 import io.culver.model.SpecialUse;
 import io.culver.model.Uid;
 import io.culver.model.UidSet;
-import io.culver.model.UidValidity;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,6 +60,15 @@ class PermissionsTest {
                 new Needs("STORE \\Deleted", "rt", "", it -> store(it, "\\Deleted")),
                 new Needs("STORE $New", "rw", "", it -> store(it, "$New")),
                 new Needs("EXPUNGE", "re", "", it -> new Request.Expunge(it.id("a"), ALL)),
+                new Needs(
+                        "Email/set destroy",
+                        "rte",
+                        "",
+                        it ->
+                                new Request.RemoveMessages(
+                                        it.id("a"),
+                                        it.state().requireMailbox(it.id("a")).uidValidity(),
+                                        ALL)),
                 new Needs(
                         "COPY", "r", "i", it -> new Request.CopyMessages(it.id("a"), ALL, TARGET)),
                 new Needs(
@@ -152,7 +160,6 @@ class PermissionsTest {
                         new Request.SetMetadata(Optional.empty(), Map.of()),
                         annotate("/private/comment"),
                         new Request.SetQuota(Map.of()),
-                        new Request.RemoveMessages(story.id("a"), new UidValidity(1), ALL),
                         new Request.RenewUidValidity(),
                         new Request.ReserveEmailIds(1));
         for (Request request : requests) {
