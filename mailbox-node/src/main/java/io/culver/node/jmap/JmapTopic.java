@@ -1,5 +1,6 @@
 package io.culver.node.jmap;
 
+import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
@@ -12,6 +13,7 @@ import io.culver.node.file.UploadedBlobs;
 import io.culver.node.jmap.grpc.CallingLogin;
 import io.culver.node.jmap.grpc.JmapUsersGrpcService;
 import io.culver.node.jmap.push.PushCalls;
+import io.culver.node.jmap.push.PushEnvironment;
 import io.culver.node.jmap.push.PushSender;
 import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.push.VapidKey;
@@ -32,10 +34,14 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
         Registry registry = core.accounts().store().registry();
         var uploads = new UploadedBlobs(files, registry, node.clock());
         var counts = new SentCounts(registry, relay.recipientsPerHour());
+        NameForms forms = core.accounts().forms();
+        var rights =
+                new SendingRights(
+                        core.accounts().store().directory(), forms, core.accounts().appPasswords());
         var sender =
                 new EmailSender(
                         relay.forUsers(),
-                        new SendingRights(core.accounts()),
+                        rights,
                         counts,
                         core.mail().owners(),
                         new ReadContents(
@@ -44,16 +50,7 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
                         node.meters());
         // With connections of its own, so that slow push services delay no receiver.
         var http = new Webhooks(outside, core.threads(), node.clock());
-        var pushes =
-                new PushSubscriptions(
-                        core,
-                        new PushCalls(
-                                http,
-                                new VapidKey(registry, core.secrets(), node.clock()),
-                                node.random(),
-                                node.meters()));
-        core.hooks().onCommit(new PushSender(core, pushes));
-        core.accounts().revokedLogins().onEnd(pushes::revoke);
+        PushSubscriptions pushes = pushes(core, http);
         core.accounts()
                 .accounts()
                 .deletion()
@@ -67,10 +64,32 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
                         new JmapUsersGrpcService(
                                 uploads,
                                 sender,
-                                new VacationNotes(core.mail().owners(), core.accounts().forms()),
+                                new VacationNotes(core.mail().owners(), forms),
                                 pushes),
                         new CallingLogin(core.accounts().grants())),
                 http);
+    }
+
+    private static PushSubscriptions pushes(MailboxService core, Webhooks http) {
+        NodeEnvironment node = core.node();
+        Registry registry = core.accounts().store().registry();
+        var pushes =
+                new PushSubscriptions(
+                        new PushEnvironment(
+                                node,
+                                registry,
+                                core.secrets(),
+                                core.accounts().forms(),
+                                core.mail().owners(),
+                                core.copy()),
+                        new PushCalls(
+                                http,
+                                new VapidKey(registry, core.secrets(), node.clock()),
+                                node.random(),
+                                node.meters()));
+        core.hooks().onCommit(new PushSender(pushes));
+        core.accounts().revokedLogins().onEnd(pushes::revoke);
+        return pushes;
     }
 
     @Override

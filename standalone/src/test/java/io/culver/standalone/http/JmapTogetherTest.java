@@ -13,6 +13,7 @@ import io.culver.node.transfer.UnpackAccount;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.FakeRspamd;
 import java.io.IOException;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -170,5 +171,17 @@ class JmapTogetherTest extends JmapFixture {
                 1,
                 ada.call("Thread/changes", "sinceState: '" + state + "'").path("updated").size());
         assertEquals("requestTooLarge", ada.error("Email/get", "ids: " + ids));
+    }
+
+    /** RFC 8620 §6 */
+    @Test
+    void theOldestUploadMakesRoomBeyond500Mebibytes() {
+        String oldest = ada.upload("a");
+        byte[] largest = new byte[50 << 20];
+        for (int i = 0; i < 10; i++) {
+            assertEquals(200, api.send(ada.download(oldest)).status());
+            assertEquals(201, ada.upload(HttpRequest.BodyPublishers.ofByteArray(largest)).status());
+        }
+        assertEquals(404, api.send(ada.download(oldest)).status());
     }
 }

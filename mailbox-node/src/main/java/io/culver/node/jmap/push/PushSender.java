@@ -1,6 +1,5 @@
 package io.culver.node.jmap.push;
 
-import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.owner.LogReceiver;
@@ -32,7 +31,7 @@ public final class PushSender implements LogReceiver {
     private static final String DELIVERY = "EmailDelivery";
     private static final List<String> OF_MAIL = List.of("Mailbox", "Thread", "Email");
     private static final LogReceiver.Ended NOTHING = (_, _) -> {};
-    private final MailboxService core;
+    private final PushEnvironment environment;
     private final PushSubscriptions subscriptions;
 
     /** For each account with a thread, the types that have changed since it last looked. */
@@ -45,13 +44,13 @@ public final class PushSender implements LogReceiver {
         private int refusals;
     }
 
-    public PushSender(MailboxService core, PushSubscriptions subscriptions) {
-        this.core = core;
+    public PushSender(PushSubscriptions subscriptions) {
+        this.environment = subscriptions.environment();
         this.subscriptions = subscriptions;
     }
 
     private Instant now() {
-        return core.node().clock().instant();
+        return environment.node().clock().instant();
     }
 
     @Override
@@ -82,7 +81,7 @@ public final class PushSender implements LogReceiver {
             subscriptions.calls().count("dropped");
         } else {
             try {
-                core.threads().execute(() -> run(account));
+                environment.node().threads().calls().execute(() -> run(account));
                 changed.put(account, types);
             } catch (RejectedExecutionException _) {
                 subscriptions.calls().count("dropped"); // the node is stopping
@@ -110,7 +109,7 @@ public final class PushSender implements LogReceiver {
                         || owed.values().stream().anyMatch(it -> !it.due.isAfter(now()))) {
                     push(account, types.get(), owed);
                 }
-                core.node().threads().pause(PushLimits.BETWEEN);
+                environment.node().threads().pause(PushLimits.BETWEEN);
             }
         } catch (RuntimeException failure) {
             synchronized (this) {
@@ -132,7 +131,7 @@ public final class PushSender implements LogReceiver {
      */
     private void push(AccountId account, Set<String> types, Map<String, Owed> owed) {
         List<StoredPush> all =
-                core.copy().isHeld()
+                environment.copy().isHeld()
                         ? List.of()
                         : subscriptions.all(account).stream()
                                 .filter(StoredPush::isVerified)
@@ -146,7 +145,7 @@ public final class PushSender implements LogReceiver {
         if (owed.isEmpty()) {
             return;
         }
-        EmailState state = EmailViews.stateOf(core.mail().owners().owner(account).states().last());
+        EmailState state = EmailViews.stateOf(environment.owners().owner(account).states().last());
         for (StoredPush to : all) {
             Owed it = owed.get(to.id());
             if (it != null && !it.due.isAfter(now()) && send(account, state, to, it)) {

@@ -1,7 +1,6 @@
 package io.culver.node.jmap.push;
 
 import io.culver.accounts.store.SessionEnd;
-import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
@@ -32,7 +31,7 @@ import java.util.function.Predicate;
  * The subscriptions of each account, as one row of the registry: the log would keep their addresses
  * and keys after they are destroyed. RFC 8620 §7.2
  */
-public record PushSubscriptions(MailboxService core, PushCalls calls) {
+public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
     /**
      * Until when the account may have a subscription, so that commits of other accounts read
      * nothing.
@@ -60,15 +59,15 @@ public record PushSubscriptions(MailboxService core, PushCalls calls) {
     }
 
     private Instant now() {
-        return core.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
+        return environment.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
     private Table<Listed> table(AccountId account) {
         return new Table<>(
-                core.accounts().store().registry(),
+                environment.registry(),
                 Table.sectionOf("push-", account),
                 Listed.class,
-                core.secrets(),
+                environment.secrets(),
                 _ -> true);
     }
 
@@ -131,7 +130,7 @@ public record PushSubscriptions(MailboxService core, PushCalls calls) {
                         login.credential(),
                         secret(),
                         "mailto:postmaster@"
-                                + core.accounts()
+                                + environment
                                         .forms()
                                         .domainOf(login.user())
                                         .map(String::valueOf)
@@ -156,7 +155,10 @@ public record PushSubscriptions(MailboxService core, PushCalls calls) {
                             row.created.add(now());
                         });
         var _ =
-                core.threads()
+                environment
+                        .node()
+                        .threads()
+                        .calls()
                         .submit(() ->
                                 calls.post(
                                         push,
@@ -188,7 +190,7 @@ public record PushSubscriptions(MailboxService core, PushCalls calls) {
                                 throw SetError.invalid(
                                         "verificationCode", "It is not the one that was pushed");
                             }
-                            mark(core.mail().owners().owner(login.account()), terms.expires());
+                            mark(environment.owners().owner(login.account()), terms.expires());
                             row.subscriptions.set(
                                     row.subscriptions.indexOf(before), before.with(terms));
                         });
@@ -233,7 +235,7 @@ public record PushSubscriptions(MailboxService core, PushCalls calls) {
 
     private String secret() {
         byte[] octets = new byte[16];
-        core.node().random().nextBytes(octets);
+        environment.node().random().nextBytes(octets);
         return HexFormat.of().formatHex(octets);
     }
 

@@ -1,6 +1,8 @@
 package io.culver.node.jmap.send;
 
-import io.culver.accounts.AccountService;
+import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -13,11 +15,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Who may send, and under which addresses. The relay trusts the node, so it checks neither. */
-public record SendingRights(AccountService accounts) {
+public record SendingRights(
+        AccountDirectory directory, NameForms forms, AppPasswords appPasswords) {
     /** Fails with {@code PERMISSION_DENIED} if the account has lost the name of the login. */
     public DirectoryEntry entry(Identity login) {
-        return accounts.store()
-                .directory()
+        return directory
                 .find(login.user())
                 .filter(it -> it.account().equals(login.account()) && !it.isDisabled())
                 .orElseThrow(() ->
@@ -33,14 +35,12 @@ public record SendingRights(AccountService accounts) {
                         Stream.of(entry.login()),
                         entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))
                 .flatMap(it ->
-                        accounts.forms().of(it).stream()
+                        forms.of(it).stream()
                                 .filter(form -> form.value().indexOf('@') > 0)
                                 .limit(1))
                 // A name without a domain has the default one, unless another account has that
                 // form.
-                .filter(it ->
-                        entry.names().contains(it)
-                                || accounts.store().directory().find(it).isEmpty())
+                .filter(it -> entry.names().contains(it) || directory.find(it).isEmpty())
                 .map(LoginName::value)
                 .filter(it -> !it.startsWith("*@"))
                 .distinct()
@@ -51,7 +51,7 @@ public record SendingRights(AccountService accounts) {
     public boolean maySend(Identity login) {
         return !login.isReadOnly()
                 && (Set.of(Identity.PASSWORD, Identity.TOKEN).contains(login.credential())
-                        || accounts.appPasswords().list(login.account()).stream()
+                        || appPasswords.list(login.account()).stream()
                                 .anyMatch(it ->
                                         it.id().equals(login.credential())
                                                 && it.terms().access().sendsMail()));

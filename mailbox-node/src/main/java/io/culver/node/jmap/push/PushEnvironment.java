@@ -1,0 +1,17 @@
+package io.culver.node.jmap.push;
+
+import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.Registry;
+import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.peer.StoredSecrets;
+
+/** What Web Push uses of its node. */
+public record PushEnvironment(
+        NodeEnvironment node,
+        Registry registry,
+        StoredSecrets secrets,
+        NameForms forms,
+        AccountOwners owners,
+        StoreCopy copy) {}
