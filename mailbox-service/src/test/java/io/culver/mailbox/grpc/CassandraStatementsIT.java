@@ -127,22 +127,20 @@ class CassandraStatementsIT {
 
     @Test
     void aReplyAlsoReadsAndWritesItsThread() throws Throwable {
-        var _ = running.append("Junk", RunningService.mail("first"));
+        var _ = running.append("Drafts", RunningService.mail("first"));
         assertEquals(
-                List.of(METADATA, "SELECT statements.thread_link", "statements", COMMIT).stream()
-                        .sorted()
-                        .toList(),
-                STATEMENTS
-                        .of(() -> {
-                            var _ =
-                                    running.append(
-                                            "Junk",
-                                            "Message-ID: <b@x>\r\nReferences: <a@x>\r\n\r\n"
-                                                    .getBytes(StandardCharsets.US_ASCII));
-                        })
-                        .stream()
-                        .sorted()
-                        .toList());
+                List.of(
+                        METADATA,
+                        "SELECT statements.thread_link",
+                        "INSERT statements.thread_link",
+                        COMMIT),
+                STATEMENTS.of(() -> {
+                    var _ =
+                            running.append(
+                                    "Drafts",
+                                    "Message-ID: <b@x>\r\nReferences: <a@x>\r\n\r\n"
+                                            .getBytes(StandardCharsets.US_ASCII));
+                }));
     }
 
     @Test

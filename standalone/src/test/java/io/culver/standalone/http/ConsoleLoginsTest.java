@@ -1,6 +1,7 @@
 package io.culver.standalone.http;
 
 import static io.culver.standalone.http.Browser.assertSays;
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -146,6 +147,12 @@ class ConsoleLoginsTest {
         List<Browser> others = List.of(own.copy(), Browser.of(api, eve));
         String link = link(eve);
         try (ImapClient program = api.imap(eve)) {
+            // A front end opens its stream to the node only after its first login.
+            eventually(() ->
+                    !api.call(root, "session list", "account", eve)
+                            .ok()
+                            .path("sessions")
+                            .isEmpty());
             assertSays(
                     own.post("/safety/lock-out"),
                     "All other sessions have ended",

@@ -135,6 +135,11 @@ class JmapCoreTest extends JmapFixture {
     @Test
     void requestsShareALoginThatEndsWithItsStreamsAtANewPassword() {
         try (Stream<String> events = events(ada.request("/jmap/events"))) {
+            Eventually.eventually(() ->
+                    !api.call(root, "session list", "account", ada.name())
+                            .ok()
+                            .path("sessions")
+                            .isEmpty());
             assertEquals(
                     1,
                     api.call(root, "session list", "account", ada.name())
