@@ -130,9 +130,9 @@ class CassandraStatementsIT {
         var _ = running.append("Drafts", RunningService.mail("first"));
         assertEquals(
                 List.of(
-                        METADATA,
-                        "SELECT statements.thread_link",
                         "INSERT statements.thread_link",
+                        "SELECT statements.thread_link",
+                        METADATA,
                         COMMIT),
                 STATEMENTS.of(() -> {
                     var _ =
