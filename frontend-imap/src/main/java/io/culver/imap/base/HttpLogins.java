@@ -69,7 +69,7 @@ public final class HttpLogins {
                     if (!config.acceptsPasswords()) {
                         throw Claim.failure("Passwords are disabled");
                     }
-                    return Logins.throttled(claim, it, admission);
+                    return Guesses.throttled(claim, it, admission);
                 });
     }
 

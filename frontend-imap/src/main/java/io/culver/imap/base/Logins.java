@@ -20,10 +20,7 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
-import io.culver.model.login.Credential;
-import io.culver.model.login.LoginAttempt;
 import io.culver.model.login.LoginClient;
-import io.culver.model.login.LoginRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -84,22 +81,6 @@ final class Logins {
         return attempt.logged(() -> attempt.begin(out), out);
     }
 
-    /** The request of a claim, which counts if it is a wrong guess. */
-    static LoginRequest throttled(Claim claim, LoginClient client, AdmissionControl admission) {
-        Optional<LoginAttempt> attempt =
-                claim.guessable()
-                        .flatMap(it -> admission.attempt(client.address(), claim.user(), it));
-        if (attempt.isEmpty()) {
-            return claim.toRequest(client);
-        }
-        try {
-            return claim.toRequest(client).throttledAs(attempt.get());
-        } catch (MailException invalid) { // such as an empty password, which counts, too
-            Credential wrong = Credential.wrong(String.valueOf(invalid.getMessage()));
-            return new LoginRequest(wrong, Optional.empty(), client, attempt);
-        }
-    }
-
     /** One attempt, which may have to wait because of earlier failures. It ends exactly once. */
     private final class Attempt {
 
@@ -115,7 +96,7 @@ final class Logins {
         }
 
         Reply begin(Responder out) {
-            return switch (store.logIn(throttled(claim, client(), admission))) {
+            return switch (store.logIn(Guesses.throttled(claim, client(), admission))) {
                 case LoginResult.Accepted(var account) -> accept(account);
                 case LoginResult.Delayed login -> {
                     hits.count(ClientLimit.LOGIN_DELAY);

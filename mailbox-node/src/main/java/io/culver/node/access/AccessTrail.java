@@ -121,6 +121,6 @@ public final class AccessTrail {
 
     /** In 4,096 sections, by the beginning of the random id. */
     private Table<Steps> table(AccountId account) {
-        return new Table<>(registry, "access-" + account.toString().substring(0, 3), Steps.class);
+        return new Table<>(registry, Table.sectionOf("access-", account), Steps.class);
     }
 }

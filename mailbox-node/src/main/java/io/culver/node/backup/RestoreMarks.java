@@ -91,6 +91,6 @@ public final class RestoreMarks {
     }
 
     private Table<Mark> table(AccountId account) {
-        return new Table<>(registry, "restored-" + account.toString().substring(0, 3), Mark.class);
+        return new Table<>(registry, Table.sectionOf("restored-", account), Mark.class);
     }
 }

@@ -164,6 +164,6 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     }
 
     private Table<Person> table(AccountId account) {
-        return new Table<>(registry, "person-" + account.toString().substring(0, 3), Person.class);
+        return new Table<>(registry, Table.sectionOf("person-", account), Person.class);
     }
 }

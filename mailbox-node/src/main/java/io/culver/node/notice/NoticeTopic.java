@@ -132,7 +132,7 @@ public final class NoticeTopic implements Topic {
     private Table<Told> table(AccountId account) {
         return new Table<>(
                 core.accounts().store().registry(),
-                "notice-" + account.toString().substring(0, 3),
+                Table.sectionOf("notice-", account),
                 Told.class);
     }
 }

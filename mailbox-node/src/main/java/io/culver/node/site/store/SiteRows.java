@@ -118,7 +118,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     Table<Mark> firstUses(AccountId account) {
-        return new Table<>(registry, "site-used-" + account.toString().substring(0, 3), Mark.class);
+        return new Table<>(registry, Table.sectionOf("site-used-", account), Mark.class);
     }
 
     public Optional<Mark> firstUse(AccountId account, int term) {
@@ -126,8 +126,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     private Table<Mark> rescues(AccountId account) {
-        return new Table<>(
-                registry, "site-rescued-" + account.toString().substring(0, 3), Mark.class);
+        return new Table<>(registry, Table.sectionOf("site-rescued-", account), Mark.class);
     }
 
     /** Whether the other site has rescued the log that ends here. */
