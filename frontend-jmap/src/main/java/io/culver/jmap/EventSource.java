@@ -9,6 +9,7 @@ import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.JmapLimits;
 import io.culver.jmap.core.RequestError;
 import io.culver.jmap.login.SharedLogin;
+import io.culver.jmap.mail.GuestSubscriptions;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.email.EmailState;
@@ -42,18 +43,21 @@ final class EventSource {
     private final Duration ping;
     private final PersonalStates personal;
     private boolean isFollowing;
+    private GuestSubscriptions subscriptions;
     private final Optional<String> lastEvent;
 
     /** By the ids of the accounts. */
     private final Map<String, Subscription> watched = new HashMap<>();
 
     private final Map<String, EmailState> states = new TreeMap<>();
+    private final Map<String, String> suffixes = new HashMap<>();
     private final Set<String> changed = ConcurrentHashMap.newKeySet();
     private final Semaphore notices = new Semaphore(0);
 
     /** Fails with a {@link RequestError}. */
     EventSource(Request request, SharedLogin login) {
         this.login = login;
+        subscriptions = new GuestSubscriptions(login.own());
         List<String> wanted =
                 List.of(parameter(request, "types", "*", "\\*|[\\w,]+").split(",", -1));
         types =
@@ -163,15 +167,27 @@ final class EventSource {
             AccountEmails.News since =
                     emails.refresh(before.map(EmailState::seq).orElse(ModSeq.ZERO));
             if (isFollowing && account.equals(login.own())) {
+                if (since.mayHaveSettings()) {
+                    subscriptions = new GuestSubscriptions(account);
+                    changed.addAll(
+                            states.keySet().stream()
+                                    .filter(it -> !it.equals(id))
+                                    .toList()); // they are read after the own account
+                }
                 personal.read(
                         since.mayHaveSettings(),
                         (type, state) -> news.withObjectProperty(id).put(type, state));
             }
-            if (!emails.state().equals(states.put(id, emails.state()))) {
-                types.stream()
-                        .filter(it -> since.mayHaveEmails() || !it.equals(DELIVERY))
-                        .forEach(it ->
-                                news.withObjectProperty(id).put(it, emails.state().toString()));
+            String suffix = subscriptions.suffix(emails);
+            boolean hasNewSuffix = !suffix.equals(suffixes.put(id, suffix));
+            boolean isNew = !emails.state().equals(states.put(id, emails.state()));
+            for (String it : types) {
+                boolean isMailbox = it.equals("Mailbox");
+                if (isNew
+                        ? since.mayHaveEmails() || !it.equals(DELIVERY)
+                        : isMailbox && hasNewSuffix) {
+                    news.withObjectProperty(id).put(it, emails.state() + (isMailbox ? suffix : ""));
+                }
             }
         } catch (MailException _) {
             changed.add(id);

@@ -9,6 +9,7 @@ import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.ListedMailbox;
 import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
 import io.culver.model.MetaPart;
 import io.culver.model.ModSeq;
 import io.culver.model.PartialMeta;
@@ -138,7 +139,20 @@ final class GrpcEmails implements AccountEmails {
                 .toList();
     }
 
-    /** Guests have no subscriptions in the account, so they see all as subscribed. */
+    @Override
+    public String prefix() {
+        return view.prefix();
+    }
+
+    @Override
+    public List<MailboxName> otherSubscriptions() {
+        return new GrpcListing(account)
+                .list().mailboxes().stream()
+                        .filter(it -> it.id().isEmpty() && it.isSubscribed())
+                        .map(ListedMailbox::name)
+                        .toList();
+    }
+
     private EmailMailbox decode(EmailMailboxesResponse.Counted it) {
         ListedMailbox listed = MailboxCodec.decode(it.getListed());
         return new EmailMailbox(
@@ -146,7 +160,7 @@ final class GrpcEmails implements AccountEmails {
                         listed.name(),
                         listed.id().map(view::toShown),
                         listed.use(),
-                        listed.isSubscribed() || view.owner().isPresent(),
+                        listed.isSubscribed(),
                         listed.rights()),
                 Optional.of(it.getParentId()).filter(id -> id != 0).map(this::mailbox),
                 it.getSortOrder(),

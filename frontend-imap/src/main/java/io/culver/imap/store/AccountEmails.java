@@ -3,6 +3,7 @@ package io.culver.imap.store;
 import io.culver.model.ContentRange;
 import io.culver.model.EmailId;
 import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
 import io.culver.model.MetaPart;
 import io.culver.model.ModSeq;
 import io.culver.model.PartialMeta;
@@ -39,7 +40,14 @@ public interface AccountEmails {
     /** For the user's own account only. */
     UserServices user();
 
+    /** To a guest, none is subscribed: their own account has their subscriptions. */
     List<EmailMailbox> mailboxes(boolean withCounts);
+
+    /** What IMAP puts before the names of these mailboxes; empty in the user's own account. */
+    String prefix();
+
+    /** The subscribed names in the user's own account that none of its mailboxes has. */
+    List<MailboxName> otherSubscriptions();
 
     /** Passes on those that exist. */
     void emails(List<EmailId> ids, Consumer<EmailRow> each);

@@ -30,6 +30,7 @@ public final class ApiRequest {
     private final SharedLogin login;
     private final RequestRooms.Room room;
     private final Blobs blobs;
+    private final GuestSubscriptions subscriptions;
     private final CallChain chain = new CallChain();
     private final Map<String, AccountEmails> used = new HashMap<>();
 
@@ -37,6 +38,7 @@ public final class ApiRequest {
         this.server = server;
         this.login = login;
         this.room = room;
+        subscriptions = new GuestSubscriptions(login.own());
         blobs = new Blobs(user(), JmapLimits.BLOB_READS * server.messageOctets);
     }
 
@@ -58,6 +60,10 @@ public final class ApiRequest {
 
     RequestRooms.Room room() {
         return room;
+    }
+
+    GuestSubscriptions subscriptions() {
+        return subscriptions;
     }
 
     Blobs blobs() {

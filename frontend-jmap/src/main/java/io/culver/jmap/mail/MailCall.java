@@ -96,6 +96,10 @@ public record MailCall(Given arguments, AccountEmails account, ApiRequest reques
                 ids.stream().skip(position).limit(limit("limit", EmailLimits.QUERIED)));
     }
 
+    UserMailboxes mailboxes() {
+        return new UserMailboxes(account, request.subscriptions());
+    }
+
     String state() {
         return account.state().toString();
     }
@@ -154,7 +158,10 @@ public record MailCall(Given arguments, AccountEmails account, ApiRequest reques
     ObjectChanges changes(ObjectChanges.Type type, String since, int most) {
         return MethodError.naming(
                 Map.of(MailError.CANNOT, "cannotCalculateChanges"),
-                () -> account.changes(type, since, most));
+                () ->
+                        type == ObjectChanges.Type.MAILBOX
+                                ? mailboxes().changes(since, most)
+                                : account.changes(type, since, most));
     }
 
     /** An argument that limits a result, but at most {@code most}. */

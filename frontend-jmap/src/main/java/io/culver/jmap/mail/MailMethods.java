@@ -175,7 +175,13 @@ public final class MailMethods {
                 call.response()
                         .put("oldState", since)
                         .put("newState", changes.reached())
-                        .put("hasMoreChanges", !changes.reached().equals(call.state()));
+                        .put(
+                                "hasMoreChanges",
+                                !changes.reached()
+                                        .equals(
+                                                type == ObjectChanges.Type.MAILBOX
+                                                        ? call.mailboxes().state()
+                                                        : call.state()));
         response.set("created", Ijson.strings(changes.created().stream().map(id)));
         response.set("updated", Ijson.strings(changes.updated().stream().map(id)));
         response.set("destroyed", Ijson.strings(changes.destroyed().stream().map(id)));

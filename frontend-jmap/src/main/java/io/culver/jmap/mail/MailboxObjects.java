@@ -55,10 +55,11 @@ final class MailboxObjects {
                         "id name parentId role sortOrder myRights isSubscribed "
                                 + String.join(" ", COUNTS));
         return call.got(
-                call.ids().equals(Optional.of(List.<String>of()))
-                        ? Stream.empty()
-                        : all(call, COUNTS.stream().anyMatch(wanted::contains)).stream()
-                                .map(it -> it.retain(wanted)));
+                        call.ids().equals(Optional.of(List.<String>of()))
+                                ? Stream.empty()
+                                : all(call, COUNTS.stream().anyMatch(wanted::contains)).stream()
+                                        .map(it -> it.retain(wanted)))
+                .put("state", call.mailboxes().state());
     }
 
     /** By ascending id. Of several mailboxes with one special use, the oldest has the role. */
@@ -66,13 +67,7 @@ final class MailboxObjects {
         Set<String> roles = new HashSet<>();
         return call.account().mailboxes(withCounts).stream()
                 .sorted(Comparator.comparingLong(it -> it.id().value()))
-                .map(it ->
-                        call.room()
-                                .take(
-                                        of(
-                                                it,
-                                                role(it.listed()).filter(roles::add),
-                                                call.request().login().own().isReadOnly())))
+                .map(it -> call.room().take(of(it, role(it.listed()).filter(roles::add), call)))
                 .toList();
     }
 
@@ -83,7 +78,8 @@ final class MailboxObjects {
     }
 
     /** A mailbox whose parent is hidden has its whole path as its name, so that siblings differ. */
-    private static ObjectNode of(EmailMailbox it, Optional<String> role, boolean isReadOnly) {
+    private static ObjectNode of(EmailMailbox it, Optional<String> role, MailCall call) {
+        boolean isReadOnly = call.request().login().own().isReadOnly();
         ListedMailbox listed = it.listed();
         ObjectNode json =
                 Ijson.object()
@@ -97,7 +93,7 @@ final class MailboxObjects {
                         .put("parentId", it.parent().map(ObjectIds::of).orElse(null))
                         .put("role", role.orElse(null))
                         .put("sortOrder", it.sortOrder())
-                        .put("isSubscribed", listed.isSubscribed())
+                        .put("isSubscribed", call.mailboxes().isSubscribed(listed))
                         .put("totalEmails", it.counts().emails())
                         .put("unreadEmails", it.counts().unreadEmails())
                         .put("totalThreads", it.counts().threads())

@@ -110,7 +110,7 @@ final class MailboxQuery {
 
     JsonNode page() {
         List<String> ids = result(MailboxObjects.all(call, false));
-        return call.page(call.state(), ids);
+        return call.page(call.mailboxes().state(), ids);
     }
 
     /**
@@ -118,7 +118,7 @@ final class MailboxQuery {
      */
     JsonNode changes() {
         List<ObjectNode> all = MailboxObjects.all(call, false);
-        String listed = call.state();
+        String listed = call.mailboxes().state();
         List<String> ids = result(all);
         ObjectChanges changes =
                 call.changes(
@@ -127,7 +127,7 @@ final class MailboxQuery {
             throw new MethodError("cannotCalculateChanges", "Too many mailboxes have changed");
         }
         if (changes.isOnlyCounts()) {
-            return call.spliced(ids.size(), Stream.empty(), Map.of());
+            return call.spliced(ids.size(), Stream.empty(), Map.of()).put("newQueryState", listed);
         }
         Set<String> created = named(changes.created());
         Set<String> removed = named(changes.destroyed());
@@ -147,7 +147,7 @@ final class MailboxQuery {
         if (removed.size() + added.size() > call.limit("maxChanges", Integer.MAX_VALUE)) {
             throw new MethodError("tooManyChanges", "The result has more changes than maxChanges");
         }
-        return call.spliced(ids.size(), removed.stream(), added);
+        return call.spliced(ids.size(), removed.stream(), added).put("newQueryState", listed);
     }
 
     private static Set<String> named(List<Long> ids) {

@@ -50,11 +50,12 @@ final class MailboxSet {
         call.allowChange(SetCall.ARGUMENTS + " onDestroyRemoveEmails");
         this.call = call;
         removesEmails = call.arguments().has("onDestroyRemoveEmails");
-        changes = call.account().change(call.ifInState());
+        changes = call.mailboxes().change(call.ifInState());
         results = new SetCall(call.arguments(), call.request().chain());
     }
 
     JsonNode run() {
+        String oldSuffix = call.mailboxes().suffix();
         int done = -1;
         for (int pass = 0; pass <= MailboxName.MAX_LEVELS && done < done(); pass++) {
             done = done();
@@ -66,7 +67,7 @@ final class MailboxSet {
         if (!changes.hasBegun()) {
             var _ = changes.edit(List.of());
         }
-        String state = call.state();
+        String state = call.mailboxes().state();
         Map<String, ObjectNode> after =
                 created.isEmpty() && updated.isEmpty() ? Map.of() : list(false);
         after.forEach((id, it) -> {
@@ -86,7 +87,11 @@ final class MailboxSet {
         notCreated.forEach((id, it) -> results.refuse(SetCall.NOT_CREATED, id, it));
         notUpdated.forEach((id, it) -> results.refuse(SetCall.NOT_UPDATED, id, it));
         notDestroyed.forEach((id, it) -> results.refuse(SetCall.NOT_DESTROYED, id, it));
-        return call.changed(changes.oldState(), state, results);
+        return call.changed(changes.oldState().map(it -> it + oldSuffix), state, results);
+    }
+
+    private Optional<MailboxId> commit(List<MailboxEdit> edits) {
+        return call.mailboxes().edit(changes, edits);
     }
 
     private int done() {
@@ -110,12 +115,7 @@ final class MailboxSet {
                                 () -> {
                                     String id =
                                             ObjectIds.of(
-                                                    changes.edit(
-                                                                    List.of(
-                                                                            edit(
-                                                                                    Optional
-                                                                                            .empty(),
-                                                                                    it)))
+                                                    commit(List.of(edit(Optional.empty(), it)))
                                                             .orElseThrow());
                                     created.put(id, it);
                                     results.created(it.name(), Ijson.object().put("id", id));
@@ -141,7 +141,7 @@ final class MailboxSet {
                 SetCall.attempt(
                                 () -> {
                                     var _ =
-                                            changes.edit(
+                                            commit(
                                                     List.of(
                                                             MailboxEdit.destroying(
                                                                     ObjectIds.mailbox(id)
@@ -177,7 +177,7 @@ final class MailboxSet {
 
     private void update(Map<String, Given> patches) {
         var _ =
-                changes.edit(
+                commit(
                         patches.entrySet().stream()
                                 .map(it ->
                                         edit(

@@ -9,37 +9,24 @@ import io.culver.jmap.mail.FilterTree;
 import io.culver.jmap.mail.MailCall;
 import io.culver.model.email.EmailFilter;
 import io.culver.model.email.EmailLimits;
+import io.culver.model.email.HashedState;
 import io.culver.model.email.SetError;
-import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/**
- * All objects of a type that has few. Their state lists each id with a hash of its object, so
- * changes need no history. RFC 8620 §5
- */
-public record FewObjects(List<ObjectNode> all) {
-    public static final FewObjects NONE = new FewObjects(List.of());
-
-    static String hash(String text) {
-        return HexFormat.of()
-                .toHexDigits(
-                        UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
-                                .getLeastSignificantBits(),
-                        12);
-    }
+/** All objects of a type that has few, and the standard methods on them. RFC 8620 §5 */
+public record FewObjects(List<ObjectNode> all, HashedState hashed) {
+    public static final FewObjects NONE = new FewObjects(List.of(), HashedState.EMPTY);
 
     private static String id(JsonNode object) {
         return object.path("id").asText();
@@ -49,32 +36,16 @@ public record FewObjects(List<ObjectNode> all) {
         return all.stream().filter(it -> id(it).equals(id)).findAny();
     }
 
-    private Map<String, String> hashes() {
-        Map<String, String> hashes = new TreeMap<>();
-        all.forEach(it -> hashes.put(id(it), hash(it.toString())));
-        return hashes;
-    }
-
     public String state() {
-        return state(hashes());
-    }
-
-    private static String state(Map<String, String> hashes) {
-        return hashes.entrySet().stream()
-                .map(it -> "." + it.getKey() + "-" + it.getValue())
-                .collect(Collectors.joining("", "s", ""));
+        return hashed.toString();
     }
 
     private static Map<String, String> parse(String state) {
-        if (!state.matches("s(?:\\.\\w++-\\w{12}){0,1000}+")) {
-            throw new MethodError("cannotCalculateChanges", "The state is unknown");
-        }
-        Map<String, String> hashes = new TreeMap<>();
-        Stream.of(state.split("\\.", -1))
-                .skip(1)
-                .map(it -> it.split("-", 2))
-                .forEach(it -> hashes.put(it[0], it[1]));
-        return hashes;
+        return new TreeMap<>(
+                HashedState.parse(state)
+                        .orElseThrow(() ->
+                                new MethodError("cannotCalculateChanges", "The state is unknown"))
+                        .hashes());
     }
 
     JsonNode get(MailCall call, String properties) {
@@ -93,7 +64,7 @@ public record FewObjects(List<ObjectNode> all) {
             throw call.arguments().get("maxChanges").invalid("1 or more");
         }
         Map<String, String> reached = parse(since);
-        Map<String, String> now = hashes();
+        Map<String, String> now = hashed.hashes();
         ObjectNode response = call.response().put("oldState", since);
         Stream.of("created", "updated", "destroyed").forEach(response::putArray);
         for (String id : differing(reached).limit(most).toList()) {
@@ -104,11 +75,12 @@ public record FewObjects(List<ObjectNode> all) {
                     .add(id);
             reached.compute(id, (_, _) -> now.get(id));
         }
-        return response.put("newState", state(reached)).put("hasMoreChanges", !reached.equals(now));
+        return response.put("newState", new HashedState(reached).toString())
+                .put("hasMoreChanges", !reached.equals(now));
     }
 
     private Stream<String> differing(Map<String, String> before) {
-        Map<String, String> now = hashes();
+        Map<String, String> now = hashed.hashes();
         return Stream.concat(before.keySet().stream(), now.keySet().stream())
                 .distinct()
                 .filter(it -> !Objects.equals(before.get(it), now.get(it)));
@@ -129,14 +101,17 @@ public record FewObjects(List<ObjectNode> all) {
                             .thenComparing(object -> object.path(property).asText());
             order = order.thenComparing(MailCall.isReverse(it) ? next.reversed() : next);
         }
-        return new FewObjects(
+        List<ObjectNode> selected =
                 all.stream()
                         .filter(
                                 new FilterTree<Predicate<JsonNode>>(
                                                 condition, EmailFilter.Operator::of)
                                         .of(call.arguments()))
                         .sorted(order)
-                        .toList());
+                        .toList();
+        Map<String, String> hashes = new TreeMap<>(hashed.hashes());
+        hashes.keySet().retainAll(selected.stream().map(FewObjects::id).toList());
+        return new FewObjects(selected, new HashedState(hashes));
     }
 
     JsonNode query(MailCall call) {

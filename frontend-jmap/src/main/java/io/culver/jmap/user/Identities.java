@@ -12,61 +12,57 @@ import io.culver.jmap.core.RequestError;
 import io.culver.jmap.core.SetCall;
 import io.culver.jmap.core.WrongProperties;
 import io.culver.jmap.mail.MailCall;
-import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
+import io.culver.model.email.HashedState;
+import io.culver.model.email.SenderIdentity;
 import io.culver.model.email.SetError;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * One identity for each address of the account, and those that the user adds. What the user sets is
- * an annotation, which gives no right to send. RFC 8621 §6
- */
+/** The methods on {@link SenderIdentity}. RFC 8621 §6 */
 public final class Identities {
-    private static final String PREFIX = "/private/vendor/culver/identity/";
     private static final String MUTABLE = "name replyTo bcc textSignature htmlSignature";
     private final Account account;
     private final List<String> addresses;
-    private final Map<String, ObjectNode> all = new LinkedHashMap<>();
-    private final Set<String> stored = new HashSet<>();
+    private final Map<String, SenderIdentity> all;
 
     /** Reads them. */
     public Identities(Account account) {
         this.account = account;
         addresses = account.emails().user().addresses();
-        addresses.forEach(it -> all.put(idOf(it), identity(idOf(it), it, Ijson.object())));
-        new TreeMap<>(account.metadata(Optional.empty()))
-                .forEach((name, value) -> {
-                    if (name.value().matches(PREFIX + "i[0-9a-f]{12}")) {
-                        read(name.value().substring(PREFIX.length()), value);
-                    }
-                });
+        all =
+                SenderIdentity.all(
+                        addresses,
+                        account.metadata(Optional.empty()),
+                        it -> read(it).path("email").asText());
     }
 
-    private void read(String id, Octets value) {
+    /** SETMETADATA can store any value. */
+    private static ObjectNode read(Octets value) {
         try {
-            if (Ijson.read(value.shared()) instanceof ObjectNode it
-                    && addresses.contains(it.path("email").asText())) {
-                all.put(id, identity(id, it.path("email").asText(), it.without("email")));
-                stored.add(id);
-            }
-        } catch (RequestError | SetError _) {
-            // SETMETADATA can store any value.
+            return Ijson.read(value.shared()) instanceof ObjectNode it ? it : Ijson.object();
+        } catch (RequestError _) {
+            return Ijson.object();
         }
     }
 
-    private static String idOf(String address) {
-        return "i" + FewObjects.hash(address);
+    private static ObjectNode json(SenderIdentity it) {
+        try {
+            return identity(it.id(), it.address(), read(it.stored()).without("email"));
+        } catch (SetError _) {
+            return identity(it.id(), it.address(), Ijson.object());
+        }
     }
 
     public FewObjects objects() {
-        return new FewObjects(List.copyOf(all.values()));
+        return new FewObjects(
+                all.values().stream().map(Identities::json).toList(), HashedState.of(all.values()));
+    }
+
+    private ObjectNode find(String id) {
+        return json(Optional.ofNullable(all.get(id)).orElseThrow(SetError::notFound));
     }
 
     private static ObjectNode identity(String id, String address, JsonNode values) {
@@ -76,7 +72,7 @@ public final class Identities {
                 Ijson.object()
                         .put("id", id)
                         .put("email", address)
-                        .put("mayDelete", !id.equals(idOf(address)));
+                        .put("mayDelete", !id.equals(SenderIdentity.idOf(address)));
         Stream.of("name", "textSignature", "htmlSignature")
                 .forEach(name -> it.put(name, wrong.find(given, name, Given::text).orElse("")));
         Stream.of("replyTo", "bcc")
@@ -121,7 +117,7 @@ public final class Identities {
             return PatchObject.differing(
                     store(
                             identity(
-                                    idOf(
+                                    SenderIdentity.idOf(
                                             String.valueOf(
                                                     call.request().server().random().nextLong())),
                                     address,
@@ -129,7 +125,7 @@ public final class Identities {
                     it.json());
         });
         results.updateEach((id, patch) -> {
-            ObjectNode old = objects().find(id).orElseThrow(SetError::notFound);
+            ObjectNode old = find(id);
             var _ =
                     store(
                             identity(
@@ -141,7 +137,7 @@ public final class Identities {
             return Ijson.object();
         });
         results.destroyEach(id -> {
-            if (!objects().find(id).orElseThrow(SetError::notFound).path("mayDelete").asBoolean()) {
+            if (!find(id).path("mayDelete").asBoolean()) {
                 throw SetError.forbidden("Each address keeps its first identity");
             }
             write(id, Optional.empty());
@@ -152,22 +148,21 @@ public final class Identities {
 
     private ObjectNode store(ObjectNode identity) {
         String id = identity.path("id").asText();
-        if (!stored.contains(id) && stored.size() >= JmapLimits.IDENTITIES) {
+        if (all.values().stream()
+                        .filter(it -> it.stored().size() > 0 && !it.id().equals(id))
+                        .count()
+                >= JmapLimits.IDENTITIES) {
             throw new SetError(
                     "overQuota", "An account can store " + JmapLimits.IDENTITIES + " identities");
         }
-        write(
-                id,
-                Optional.of(
-                        Octets.wrap(
-                                Ijson.write(
-                                        identity.deepCopy().without(List.of("id", "mayDelete"))))));
-        stored.add(id);
-        all.put(id, identity);
+        Octets stored =
+                Octets.wrap(Ijson.write(identity.deepCopy().without(List.of("id", "mayDelete"))));
+        write(id, Optional.of(stored));
+        all.put(id, new SenderIdentity(id, identity.path("email").asText(), stored));
         return identity;
     }
 
     private void write(String id, Optional<Octets> value) {
-        account.setMetadata(Optional.empty(), Map.of(new AnnotationName(PREFIX + id), value));
+        account.setMetadata(Optional.empty(), Map.of(SenderIdentity.annotationOf(id), value));
     }
 }

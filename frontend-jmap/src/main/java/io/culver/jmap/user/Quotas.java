@@ -9,6 +9,7 @@ import io.culver.jmap.mail.MailCall;
 import io.culver.jmap.mail.MailMethods;
 import io.culver.model.Quota;
 import io.culver.model.QuotaResource;
+import io.culver.model.email.HashedState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -73,7 +74,8 @@ public final class Quotas {
                                                                                     : "Email")));
                                         })
                                         .stream())
-                        .toList());
+                        .toList(),
+                HashedState.of(quota));
     }
 
     /** RFC 9425 §4.1 */

@@ -9,6 +9,7 @@ import io.culver.jmap.core.PatchObject;
 import io.culver.jmap.core.SetCall;
 import io.culver.jmap.core.WrongProperties;
 import io.culver.jmap.mail.MailCall;
+import io.culver.model.email.HashedState;
 import io.culver.model.email.SetError;
 import io.culver.model.email.VacationResponse;
 import java.time.Instant;
@@ -32,7 +33,8 @@ public final class Vacations {
     private Vacations() {}
 
     public static FewObjects of(UserServices user) {
-        return new FewObjects(List.of(json(user.vacation())));
+        VacationResponse it = user.vacation();
+        return new FewObjects(List.of(json(it)), HashedState.of(it));
     }
 
     private static ObjectNode json(VacationResponse it) {

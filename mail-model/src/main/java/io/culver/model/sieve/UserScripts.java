@@ -153,4 +153,9 @@ public record UserScripts(NavigableMap<ScriptName, String> texts, Optional<Scrip
         }
         return text;
     }
+
+    /** Whether this annotation has a script, or names the active one. */
+    public static boolean areStoredIn(AnnotationName name) {
+        return name.equals(ACTIVE) || name.value().startsWith(SCRIPTS);
+    }
 }

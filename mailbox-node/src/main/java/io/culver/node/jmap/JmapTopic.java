@@ -16,6 +16,7 @@ import io.culver.node.jmap.push.PushCalls;
 import io.culver.node.jmap.push.PushEnvironment;
 import io.culver.node.jmap.push.PushSender;
 import io.culver.node.jmap.push.PushSubscriptions;
+import io.culver.node.jmap.push.PushedStates;
 import io.culver.node.jmap.push.VapidKey;
 import io.culver.node.jmap.send.EmailSender;
 import io.culver.node.jmap.send.SendingRights;
@@ -51,6 +52,11 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
         // With connections of its own, so that slow push services delay no receiver.
         var http = new Webhooks(outside, core.threads(), node.clock());
         PushSubscriptions pushes = pushes(core, http);
+        var vacations = new VacationNotes(core.mail().owners(), forms);
+        core.hooks()
+                .onCommit(
+                        new PushSender(
+                                pushes, new PushedStates(core.mail().owners(), rights, vacations)));
         core.accounts()
                 .accounts()
                 .deletion()
@@ -61,11 +67,7 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
                 });
         return new JmapTopic(
                 ServerInterceptors.intercept(
-                        new JmapUsersGrpcService(
-                                uploads,
-                                sender,
-                                new VacationNotes(core.mail().owners(), forms),
-                                pushes),
+                        new JmapUsersGrpcService(uploads, sender, vacations, pushes),
                         new CallingLogin(core.accounts().grants())),
                 http);
     }
@@ -87,7 +89,7 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
                                 new VapidKey(registry, core.secrets(), node.clock()),
                                 node.random(),
                                 node.meters()));
-        core.hooks().onCommit(new PushSender(pushes));
+
         core.accounts().revokedLogins().onEnd(pushes::revoke);
         return pushes;
     }

@@ -78,7 +78,14 @@ public final class EmailViews {
 
     public boolean mayHaveSettings(AccountUse use, ModSeq since, ModSeq upTo) {
         return use.actor() instanceof Actor.Owner
-                && states(use).mayHave(since, upTo, EmailViews::isSetting);
+                && states(use)
+                        .mayHave(
+                                since,
+                                upTo,
+                                it ->
+                                        isSetting(it)
+                                                || it instanceof Change.Subscribed
+                                                || it instanceof Change.Unsubscribed);
     }
 
     public static boolean isSetting(Change change) {

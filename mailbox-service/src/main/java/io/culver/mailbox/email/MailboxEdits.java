@@ -116,8 +116,6 @@ public final class MailboxEdits extends EmailPlan {
         }
         if (editor.actor instanceof Actor.Owner) {
             subscribe(commit, view.account(), subscribed);
-        } else if (subscribed.containsValue(false)) {
-            throw SetError.forbidden("Shared mailboxes are always subscribed");
         }
         return Map.of();
     }

@@ -10,7 +10,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +21,10 @@ import java.util.stream.Stream;
  * @param objects by their ids
  * @param lists by the type and the arguments of their queries
  */
-record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<String>> lists) {
+record JmapCache(
+        Map<String, String> states,
+        Map<String, JsonNode> objects,
+        Map<String, List<String>> lists) {
     private static final Map<String, String> TYPES =
             Map.of(
                     "Mailbox",
@@ -30,7 +35,7 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
                     "['threadId', 'mailboxIds', 'keywords']");
 
     static JmapCache read(JmapUser user) {
-        var cache = new JmapCache(user.state(), new TreeMap<>(), new TreeMap<>());
+        var cache = new JmapCache(statesOf(user), new TreeMap<>(), new TreeMap<>());
         TYPES.forEach((type, properties) -> cache.get(user, type, "null", properties));
         String inbox = "filter: {inMailbox: " + user.mailbox("INBOX").path("id") + "}";
         for (String it :
@@ -49,6 +54,14 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
         return cache;
     }
 
+    private static Map<String, String> statesOf(JmapUser user) {
+        return TYPES.keySet().stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> it,
+                                it -> user.call(it + "/get", "ids: []").path("state").asText()));
+    }
+
     private void get(JmapUser user, String type, Object ids, String properties) {
         user.call(type + "/get", "ids: " + ids + ", properties: " + properties)
                 .path("list")
@@ -60,15 +73,16 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
     }
 
     JmapCache caughtUp(JmapUser user, int most) {
-        var next = new JmapCache(user.state(), new TreeMap<>(objects), new TreeMap<>());
+        var next = new JmapCache(statesOf(user), new TreeMap<>(objects), new TreeMap<>());
         TYPES.forEach((type, properties) -> {
-            for (String since = state; !since.equals(next.state); ) {
+            String end = next.states.get(type);
+            for (String since = Objects.requireNonNull(states.get(type)); !since.equals(end); ) {
                 JsonNode changes =
                         user.call(
                                 type + "/changes",
                                 "sinceState: '" + since + "', maxChanges: " + most);
                 since = changes.path("newState").asText();
-                assertEquals(!since.equals(next.state), changes.path("hasMoreChanges").asBoolean());
+                assertEquals(!since.equals(end), changes.path("hasMoreChanges").asBoolean());
                 assertTrue(
                         Stream.of("created", "updated", "destroyed")
                                         .mapToInt(it -> changes.path(it).size())
@@ -76,7 +90,8 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
                                 <= most);
                 changes.path("created")
                         .forEach(it -> assertFalse(objects.containsKey(it.asText())));
-                changes.path("updated").forEach(it -> assertTrue(objects.containsKey(it.asText())));
+                changes.path("updated")
+                        .forEach(it -> assertTrue(next.objects.containsKey(it.asText())));
                 changes.path("destroyed")
                         .forEach(it -> assertNotNull(next.objects.remove(it.asText())));
                 next.get(user, type, changes.path("created"), properties);
@@ -94,7 +109,7 @@ record JmapCache(String state, Map<String, JsonNode> objects, Map<String, List<S
             JsonNode changes =
                     user.call(
                             query[0] + "/queryChanges",
-                            query[1] + ", sinceQueryState: '" + state + "'");
+                            query[1] + ", sinceQueryState: '" + states.get(query[0]) + "'");
             List<String> list = new ArrayList<>(ids);
             list.removeAll(JmapUser.texts(changes.path("removed")));
             changes.path("added")

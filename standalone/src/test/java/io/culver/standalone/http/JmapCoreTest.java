@@ -316,6 +316,10 @@ class JmapCoreTest extends JmapFixture {
                     Email/query        | filter: {colour: 1}                         | unsupportedFilter
                     Email/query        | filter: {operator: 'XOR', conditions: []}   | invalidArguments
                     Email/query        | filter: {header: []}                        | invalidArguments
+                    Email/query        | filter: {header: ['a', 'b', 'c']}           | invalidArguments
+                    Email/query        | filter: {after: '2026-01-01t00:00:00z'}     | invalidArguments
+                    Email/changes      | sinceState: 'a', maxChanges: -1             | invalidArguments
+                    Mailbox/changes    | sinceState: '1-00000000~~a'                 | cannotCalculateChanges
                     Email/query        | filter: {after: '2026-01-01T00:00:00+01:00'} | invalidArguments
                     Email/set          | ifInState: ''                               | stateMismatch
                     """)

@@ -5,23 +5,28 @@ import static io.culver.standalone.http.JmapUser.refusal;
 import static io.culver.testkit.Eventually.eventually;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.culver.standalone.console.LateClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -94,6 +99,13 @@ class JmapCreationTest extends JmapFixture {
                     textBody: [{partId: 't', 'header:Content-Transfer-Encoding': 'a'}] | textBody/0/header:Content-Transfer-Encoding
                     attachments: [{partId: 't', type: 'a/b\\r\\nX: y'}] | attachments/0
                     bodyValues: {t: {value: '', isTruncated: true}} | bodyValues/t/isTruncated
+                    bodyValues: {t: {value: '', isEncodingProblem: true}} | bodyValues/t/isEncodingProblem
+                    textBody: [{partId: 't', headers: []}] | textBody/0/headers
+                    textBody: [{partId: 't', 'header:X': 'a', 'header:x:asText': 'b'}] | textBody/0/header:x:asText
+                    textBody: [{partId: 't', cid: 'a', 'header:Content-ID': '<b>'}] | textBody/0/header:Content-ID
+                    textBody: [{partId: 't', type: 'text/html'}] | textBody
+                    htmlBody: [{partId: 't'}, {partId: 't'}] | htmlBody
+                    bodyStructure: {partId: 't'}, attachments: [] | attachments
                     keywords: {a: false}, receivedAt: 'soon' | receivedAt keywords
                     """)
     void refusesWhatIsAmbiguousOrAddsAField(String properties, String names) {
@@ -303,11 +315,11 @@ class JmapCreationTest extends JmapFixture {
         assertEquals(state, ada.state());
     }
 
-    private Socket beginUpload() throws IOException {
+    private static Socket beginUpload(JmapUser ada) throws IOException {
         var socket =
                 new Socket(
                         InetAddress.getLoopbackAddress(),
-                        api.server.jmap().orElseThrow().getPort());
+                        ada.api().server.jmap().orElseThrow().getPort());
         socket.getOutputStream()
                 .write(
                         ("POST /jmap/upload/"
@@ -322,13 +334,18 @@ class JmapCreationTest extends JmapFixture {
     /** RFC 8620 §3.6.1, §8.5 */
     @Test
     void uploadsThatNeverEndAreBounded() throws IOException {
-        try (Socket endless = beginUpload()) {
+        try (Socket endless = beginUpload(ada)) {
             endless.getOutputStream().write(new byte[MOST]);
             assertEquals(
                     "HTTP/1.1 413", new String(endless.getInputStream().readNBytes(12), UTF_8));
         }
         List<Socket> slow =
-                List.of(beginUpload(), beginUpload(), beginUpload(), beginUpload(), beginUpload());
+                List.of(
+                        beginUpload(ada),
+                        beginUpload(ada),
+                        beginUpload(ada),
+                        beginUpload(ada),
+                        beginUpload(ada));
         eventually(() -> slow.stream().anyMatch(JmapCoreTest::hasAnswer));
         assertEquals(
                 "maxConcurrentUpload",
@@ -367,5 +384,60 @@ class JmapCreationTest extends JmapFixture {
                                         + id
                                         + "'], filter: {operator: 'NOT', conditions: [{text: 'böat'}]}")
                         .path("list"));
+    }
+
+    /** RFC 8620 §1.2; RFC 8621 §4.8 */
+    @Test
+    void duplicatesAreIndependentAndAllIdsAreSafeInAddresses() {
+        String blob = ada.upload("Subject: a\n\n");
+        String given = "blobId: '" + blob + "', ";
+        JsonNode first = imported(given + ada.into("INBOX")).at("/created/a");
+        String second = imported(given + ada.into("INBOX")).at("/created/a/id").asText();
+        assertNotEquals(blob, first.path("blobId").asText());
+        assertEquals("", ada.update("Email", first.path("id").asText(), "keywords: {a: true}"));
+        assertEquals(json("{}"), ada.email(second, "properties: ['keywords']").path("keywords"));
+        assertEquals("invalidProperties mailboxIds", refusal(imported(given + "mailboxIds: {}")));
+        Stream.of(
+                        blob,
+                        second,
+                        ada.account(),
+                        ada.id("INBOX"),
+                        first.path("threadId").asText(),
+                        first.path("blobId").asText())
+                .forEach(it -> assertTrue(it.matches("[A-Za-z][-\\w]{0,254}"), it));
+    }
+
+    /** RFC 8620 §6, §8.5 */
+    @Test
+    void anUploadHasHalfAnHourAndOutlastsLaterOnes(@TempDir Path data) throws IOException {
+        var clock = new LateClock();
+        try (ServedApi other = JmapUser.serve(data, Map.of(), clock)) {
+            JmapUser user = JmapUser.add(other, other.administrator("root", false, false));
+            String blob = user.upload("a");
+            List<Socket> all = new ArrayList<>();
+            while (all.size() < 5) {
+                all.add(beginUpload(user));
+            }
+            eventually(() ->
+                    all.stream().anyMatch(JmapCoreTest::hasAnswer)); // so the other four have begun
+            Socket slow =
+                    all.stream().filter(it -> !JmapCoreTest.hasAnswer(it)).findAny().orElseThrow();
+            slow.setSoTimeout(20_000);
+            for (int minute = 1; minute <= 55; minute++) { // the login has an hour
+                clock.lag(Duration.ofMinutes(-minute));
+                var _ = user.session();
+                if (minute == 5 || minute == 55) {
+                    assertFalse(JmapCoreTest.hasAnswer(slow));
+                    slow.getOutputStream().write('a');
+                }
+            }
+            assertEquals("HTTP/1.1 408", new String(slow.getInputStream().readNBytes(12), UTF_8));
+            for (Socket it : all) {
+                it.close();
+            }
+            clock.lag(Duration.ofHours(-47));
+            var _ = user.upload("b");
+            assertEquals("a", other.send(user.download(blob)).body());
+        }
     }
 }

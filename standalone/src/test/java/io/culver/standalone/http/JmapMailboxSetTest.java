@@ -57,6 +57,9 @@ class JmapMailboxSetTest extends JmapFixture {
                     name: '' | name
                     name: null | name
                     name: 'x/y' | name
+                    name: 'x\\u0007' | name
+                    name: 'x\\u0085' | name
+                    name: 'x', sortOrder: -1 | sortOrder
                     name: 'Sent' | name
                     name: 'inbox' | name
                     name: 'Other Users' | name
@@ -150,5 +153,32 @@ class JmapMailboxSetTest extends JmapFixture {
                 ada.call("Mailbox/changes", "sinceState: '" + before + "'")
                         .path("updatedProperties")
                         .isNull());
+    }
+
+    /** RFC 8620 §5.5; RFC 8621 §2 */
+    @Test
+    void namesAreNormalizedBoundedAndSortedAsUnicode() {
+        assertEquals(
+                "xä",
+                ada.call("Mailbox/set", "create: {a: {name: 'xa\\u0308'}}")
+                        .at("/created/a/name")
+                        .asText());
+        assertEquals("invalidProperties name", ada.tryCreate("Mailbox", "name: 'xä'"));
+        assertEquals(
+                "invalidProperties name",
+                ada.tryCreate("Mailbox", "name: '" + "ä".repeat(128) + "'"));
+        assertEquals("", ada.tryCreate("Mailbox", "name: 'a" + "ä".repeat(127) + "'"));
+        List<String> ids =
+                List.of(
+                        ada.id("xä"),
+                        ada.create("Mailbox", "name: 'xÄa'"),
+                        ada.create("Mailbox", "name: 'xb'"));
+        assertEquals(
+                ids,
+                texts(
+                        ada.call(
+                                        "Mailbox/query",
+                                        "filter: {name: 'x', hasAnyRole: false}, sort: [{property: 'name'}]")
+                                .path("ids")));
     }
 }

@@ -37,6 +37,8 @@ class JmapMessageTest extends JmapFixture {
                     Subject: =?utf-8?q?a=CC=88=00=0A?=               | subject               | 'ä'
                     Subject: a=?utf-8?q?b?= =?none?q?c?=             | subject               | 'a=?utf-8?q?b?= =?none?q?c?='
                     From: a@b                                        | sender                | null
+                    To: =?utf-8?q?=C3=A4?= x=?utf-8?q?b?= <a@b>      | to                    | [{name: 'ä x=?utf-8?q?b?=', email: 'a@b'}]
+                    X: =?utf-8?q?=C3=A4?= :; | header:X:asGroupedAddresses | [{name: 'ä', addresses: []}]
                     To: " A" <a@b>, G: c@d (C);                      | to                    | [{name: 'A', email: 'a@b'}, {name: 'C', email: 'c@d'}]
                     Cc: "a b"@c                                      | cc                    | [{name: null, email: '"a b"@c'}]
                     X: a, G:; | header:X:asGroupedAddresses | [{name: null, addresses: [{name: null, email: 'a'}]}, {name: 'G', addresses: []}]

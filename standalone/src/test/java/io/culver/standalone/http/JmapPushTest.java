@@ -4,6 +4,7 @@ import static io.culver.standalone.http.JmapUser.json;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,9 +16,12 @@ import java.security.GeneralSecurityException;
 import java.security.interfaces.ECPublicKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -168,5 +172,83 @@ class JmapPushTest extends JmapFixture {
             service.pushes.take();
         }
         assertEquals("rateLimit", ada.tryCreate(TYPE, at("/")));
+    }
+
+    private void assertPushed(String... types) throws Exception {
+        assertEquals(
+                json(
+                        Stream.of(types)
+                                .map(it -> it + ": " + ada.call(it + "/get", "").path("state"))
+                                .collect(Collectors.joining(",", "{", "}"))),
+                service.decrypt(service.pushes.take()).path("changed").path(ada.account()));
+    }
+
+    /** RFC 8621 §1.5; RFC 9425 §6 */
+    @Test
+    void pushesIdentitiesTheVacationResponseAndQuotas() throws Exception {
+        subscribe(ada, at("/") + ", types: ['Identity', 'VacationResponse', 'Quota']");
+        ada.append("INBOX", "A: b\n\n");
+        ada.create("Identity", "name: 'Ä', email: '" + ada.name() + "'");
+        assertPushed("Identity");
+        ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 \"{\")");
+        assertPushed("Identity");
+        api.call(root, "absence set", "account", ada.name(), "state", "on", "text", "Away").ok();
+        assertPushed("VacationResponse");
+        api.call(root, "account quota", "account", ada.name(), "messages", "5").ok();
+        assertPushed("Quota");
+        ada.append("INBOX", "A: b\n\n");
+        assertPushed("Quota");
+    }
+
+    /** RFC 8030 §5.4, §7.2 */
+    @Test
+    void aPushFitsItsServiceAndReplacesNoneOfOtherTypes() throws Exception {
+        IntStream.range(0, 100)
+                .forEach(it ->
+                        api.call(
+                                        root,
+                                        "account alias",
+                                        "account",
+                                        ada.name(),
+                                        "alias",
+                                        it + ada.name())
+                                .ok());
+        String identity = "email: '" + ada.name() + "'";
+        IntStream.range(0, 29).forEach(_ -> ada.create("Identity", identity));
+        subscribe(ada, at("/"));
+        ada.create("Identity", identity);
+        PushService.Push first = service.pushes.take();
+        assertEquals(
+                ada.call("Identity/get", "").path("state"),
+                service.decrypt(first).findValue("Identity"));
+        assertTrue(first.body().size() < 4_096 - 300, "the other types need room");
+        ada.imap("CREATE a");
+        assertNotEquals(first.headers().get("Topic"), service.pushes.take().headers().get("Topic"));
+    }
+
+    /** RFC 8620 §7.2 */
+    @Test
+    void aSubscriptionExpiresWithItsCredential() throws Exception {
+        String end =
+                Instant.now().plus(Duration.ofDays(1)).truncatedTo(ChronoUnit.SECONDS).toString();
+        var phone =
+                new JmapUser(
+                        api,
+                        ada.name(),
+                        ada.account(),
+                        api.call(
+                                        root,
+                                        "account app-password add",
+                                        "account",
+                                        ada.name(),
+                                        "name",
+                                        "a",
+                                        "expires",
+                                        end)
+                                .ok()
+                                .path("password")
+                                .asText());
+        subscribe(phone, at("/"));
+        assertEquals(end, phone.call(TYPE + "/get", "").at("/list/0/expires").asText());
     }
 }

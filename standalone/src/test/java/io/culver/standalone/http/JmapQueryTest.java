@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,7 @@ class JmapQueryTest extends JmapFixture {
                     sort: [{property: 'hasKeyword', keyword: '$seen'}, {property: 'size'}]           | ACB
                     sort: [{property: 'receivedAt'}], collapseThreads: true                          | AC
                     position: -2, limit: 1, anchorOffset: 1                                          | B
+                    position: -7                                                                     | CBA
                     position: 7                                                                      | ``
                     sort: [{property: 'someInThreadHaveKeyword', keyword: '$seen'}, {property: 'sentAt'}] | CBA
                     sort: [{property: 'allInThreadHaveKeyword', keyword: '$seen'}, {property: 'sentAt'}] | BCA
@@ -160,5 +163,62 @@ class JmapQueryTest extends JmapFixture {
         assertEquals(
                 "cannotCalculateChanges",
                 guest.error("Email/changes", "sinceState: '" + before + "'"));
+    }
+
+    /** RFC 8620 §5.5, §5.6; RFC 8621 §3 */
+    @Test
+    void emailsOfTheSameTimeKeepTheirOrderWhenTheyMove() {
+        List<String> ids =
+                IntStream.range(0, 4)
+                        .mapToObj(_ ->
+                                ada.create(
+                                        "Email",
+                                        ada.into("INBOX")
+                                                + ", references: ['a@x'], receivedAt: '2020-01-01T00:00:00Z'"))
+                        .toList();
+        JsonNode before = ada.call("Email/query", "");
+        assertEquals("", ada.update("Email", ids.get(1), ada.into("Archive")));
+        assertEquals(before.path("ids"), ada.call("Email/query", "").path("ids"));
+        assertEquals(ids, JmapUser.texts(ada.call("Thread/get", "").at("/list/0/emailIds")));
+        assertEquals("", ada.destroy("Email", ids.getFirst()));
+        String since = "sinceQueryState: " + before.path("queryState");
+        assertNotEquals(before.path("queryState"), ada.call("Email/query", "").path("queryState"));
+        assertFalse(ada.call("Email/queryChanges", since).has("total"));
+        assertEquals(
+                3,
+                ada.call("Email/queryChanges", since + ", calculateTotal: true")
+                        .path("total")
+                        .asInt());
+    }
+
+    /** RFC 8621 §4.4.1 */
+    @Test
+    void aPhraseCanHaveEscapedQuotes() {
+        String id = ada.append("INBOX", "Subject: the \"red\" boat\n\n");
+        ada.append("INBOX", "Subject: boat \"red\" the\n\n");
+        for (String it : List.of("\"the \\\"red\\\" boat\"", "'the \\\"red\\\" boat'")) {
+            assertEquals(
+                    List.of(id),
+                    JmapUser.texts(
+                            ada.call(
+                                            "Email/query",
+                                            "filter: {subject: " + TextNode.valueOf(it) + "}")
+                                    .path("ids")),
+                    it);
+        }
+    }
+
+    /** RFC 8621 §9.5 */
+    @Test
+    void aThreadWithoutReadableEmailsDoesNotExist() {
+        String thread =
+                "["
+                        + ada.email(fill().getLast(), "properties: ['threadId']").path("threadId")
+                        + "]";
+        JmapUser guest = JmapUser.add(api, root).in(ada);
+        ada.imap("SETACL INBOX " + guest.name() + " lr");
+        var _ = guest.session();
+        assertEquals(json(thread), guest.call("Thread/get", "ids: " + thread).path("notFound"));
+        assertEquals(List.of("INBOX"), guest.call("Mailbox/get", "").findValuesAsText("name"));
     }
 }

@@ -16,6 +16,7 @@ import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -297,5 +298,16 @@ class JmapSendingTest extends JmapFixture {
                 accounts.path(guest.account()).findValue("urn:ietf:params:jmap:submission"));
         assertNull(accounts.required(ada.account()).findValue("urn:ietf:params:jmap:submission"));
         assertEquals("accountNotSupportedByMethod", guest.in(ada).error("Identity/get", ""));
+    }
+
+    /** RFC 8621 §7 */
+    @Test
+    void theEnvelopeHasTheIdentityIfThatDiffersFromTheHeader() {
+        api.call(root, "account alias", "account", ada.name(), "alias", "a" + ada.name()).ok();
+        assertEquals(
+                "", send(of("From: aADA~To: b@x")) + send(of("From: aADA~Sender: ADA~To: b@x")));
+        assertEquals(
+                Collections.nCopies(2, "MAIL FROM:<" + ada.name() + ">"),
+                relay.accepted().stream().map(it -> it.mail()).toList());
     }
 }

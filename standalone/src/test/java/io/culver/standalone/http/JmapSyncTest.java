@@ -151,6 +151,12 @@ class JmapSyncTest extends JmapFixture {
                                     + pick(random, List.of(" lr", " lr", " l", " \"\"")));
             case 5 ->
                     guest.imap(
+                            pick(random, List.of("", "", "UN"))
+                                    + "SUBSCRIBE \"Other Users/"
+                                    + ada.name()
+                                    + "/"
+                                    + mailbox
+                                    + "\"",
                             "SELECT \"Other Users/" + ada.name() + "/INBOX\"",
                             "UID STORE " + uids + sign + "FLAGS \\Seen");
             default -> {

@@ -12,6 +12,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ record JmapUser(ServedApi api, String name, String account, String password) {
     }
 
     static ServedApi serve(Path data, Map<String, Object> more) throws IOException {
+        return serve(data, more, Clock.systemUTC());
+    }
+
+    static ServedApi serve(Path data, Map<String, Object> more, Clock clock) throws IOException {
         Map<String, Object> all =
                 new HashMap<>(
                         Map.of(
@@ -56,7 +61,7 @@ record JmapUser(ServedApi api, String name, String account, String password) {
                                 "culver.lmtp.relay",
                                 "127.0.0.1:" + ReservedPort.next()));
         all.putAll(more);
-        return new ServedApi(data, all);
+        return new ServedApi(data, all, clock);
     }
 
     static JmapUser add(ServedApi api, String root) {

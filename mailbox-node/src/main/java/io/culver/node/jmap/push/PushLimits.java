@@ -15,6 +15,9 @@ final class PushLimits {
     /** Characters of an address, and of a device's id with its types. */
     static final int TEXT = 2_000;
 
+    /** Characters of a state: push services need not take more than 4,096 octets. RFC 8030 §7.2 */
+    static final int STATE = 3_550;
+
     /** Changes within this time become one push. */
     static final Duration BETWEEN = Duration.ofSeconds(1);
 

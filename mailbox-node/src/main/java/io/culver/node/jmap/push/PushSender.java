@@ -1,10 +1,8 @@
 package io.culver.node.jmap.push;
 
-import io.culver.mailbox.domain.Change;
-import io.culver.mailbox.email.EmailViews;
 import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
-import io.culver.model.email.EmailState;
+import io.culver.model.email.HashedState;
 import io.culver.model.email.ObjectIds;
 import io.culver.node.event.feed.EventCaller;
 import java.time.Instant;
@@ -18,6 +16,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,11 +27,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class PushSender implements LogReceiver {
     private static final Logger log = LoggerFactory.getLogger(PushSender.class);
-    private static final String DELIVERY = "EmailDelivery";
-    private static final List<String> OF_MAIL = List.of("Mailbox", "Thread", "Email");
+
     private static final LogReceiver.Ended NOTHING = (_, _) -> {};
     private final PushEnvironment environment;
     private final PushSubscriptions subscriptions;
+    private final PushedStates states;
 
     /** For each account with a thread, the types that have changed since it last looked. */
     private final Map<AccountId, Set<String>> changed = new HashMap<>();
@@ -44,7 +43,8 @@ public final class PushSender implements LogReceiver {
         private int refusals;
     }
 
-    public PushSender(PushSubscriptions subscriptions) {
+    public PushSender(PushSubscriptions subscriptions, PushedStates states) {
+        this.states = states;
         this.environment = subscriptions.environment();
         this.subscriptions = subscriptions;
     }
@@ -60,15 +60,7 @@ public final class PushSender implements LogReceiver {
             return NOTHING;
         }
         Set<String> types = new HashSet<>();
-        for (LogReceiver.Decided it : entries) {
-            if (!(it.change() instanceof Change.EmailIdsReserved)
-                    && !EmailViews.isSetting(it.change())) {
-                types.addAll(OF_MAIL);
-            }
-            if (!it.change().contents().isEmpty()) {
-                types.add(DELIVERY);
-            }
-        }
+        entries.forEach(it -> types.addAll(PushedStates.typesOf(it)));
         // Also after an unknown outcome: a needless push only makes the client look.
         return types.isEmpty() ? NOTHING : (_, _) -> note(account, types);
     }
@@ -136,6 +128,7 @@ public final class PushSender implements LogReceiver {
                         : subscriptions.all(account).stream()
                                 .filter(StoredPush::isVerified)
                                 .toList();
+        states.resolve(account, types, all);
         owed.keySet().retainAll(all.stream().map(StoredPush::id).toList());
         all.forEach(to ->
                 types.stream()
@@ -145,7 +138,7 @@ public final class PushSender implements LogReceiver {
         if (owed.isEmpty()) {
             return;
         }
-        EmailState state = EmailViews.stateOf(environment.owners().owner(account).states().last());
+        UnaryOperator<String> state = states.of(account, all);
         for (StoredPush to : all) {
             Owed it = owed.get(to.id());
             if (it != null && !it.due.isAfter(now()) && send(account, state, to, it)) {
@@ -155,23 +148,29 @@ public final class PushSender implements LogReceiver {
     }
 
     /** Returns false if it is to be tried again. */
-    private boolean send(AccountId account, EmailState state, StoredPush to, Owed owed) {
+    private boolean send(AccountId account, UnaryOperator<String> state, StoredPush to, Owed owed) {
         if (owed.refusals == PushLimits.ATTEMPTS) {
             subscriptions.calls().count("dropped");
             return true;
         }
+        // A push may replace only one with the same types.
+        String topic = HashedState.hash(owed.types.toString());
         Optional<EventCaller.Refusal> refusal =
                 subscriptions
                         .calls()
                         .post(
                                 to,
-                                owed.types.contains(DELIVERY) ? "mail" : "sync",
+                                topic,
                                 "{\"@type\":\"StateChange\",\"changed\":{\"%s\":{%s}}}"
                                         .formatted(
                                                 ObjectIds.of(account),
                                                 owed.types.stream()
                                                         .map(it ->
-                                                                "\"" + it + "\":\"" + state + "\"")
+                                                                "\""
+                                                                        + it
+                                                                        + "\":\""
+                                                                        + state.apply(it)
+                                                                        + "\"")
                                                         .collect(Collectors.joining(","))));
         if (refusal.isEmpty()) {
             return true;

@@ -36,8 +36,7 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
      * Until when the account may have a subscription, so that commits of other accounts read
      * nothing.
      */
-    private static final AnnotationName MARK =
-            new AnnotationName("/private/vendor/culver/push-until");
+    static final AnnotationName MARK = new AnnotationName("/private/vendor/culver/push-until");
 
     /**
      * The row.
@@ -134,7 +133,8 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
                                         .forms()
                                         .domainOf(login.user())
                                         .map(String::valueOf)
-                                        .orElse("localhost"));
+                                        .orElse("localhost"),
+                        Optional.empty());
         var _ =
                 change(
                         login.account(),
@@ -192,7 +192,8 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
                             }
                             mark(environment.owners().owner(login.account()), terms.expires());
                             row.subscriptions.set(
-                                    row.subscriptions.indexOf(before), before.with(terms));
+                                    row.subscriptions.indexOf(before),
+                                    before.with(terms, login.user()));
                         });
         return terms;
     }

@@ -1,6 +1,8 @@
 package io.culver.node.jmap.push;
 
+import io.culver.model.LoginName;
 import io.culver.model.email.PushSubscription;
+import java.util.Optional;
 
 /**
  * A subscription as it is stored.
@@ -8,13 +10,15 @@ import io.culver.model.email.PushSubscription;
  * @param credential that has created it
  * @param code that the client must send back
  * @param contact for the operator of the push service
+ * @param user the login name at its last update, as the directory cannot be searched by id
  */
 public record StoredPush(
         PushSubscription terms,
         PushSubscription.Target target,
         String credential,
         String code,
-        String contact) {
+        String contact,
+        Optional<LoginName> user) {
     String id() {
         return terms.id();
     }
@@ -23,7 +27,7 @@ public record StoredPush(
         return terms.code().equals(code);
     }
 
-    StoredPush with(PushSubscription other) {
-        return new StoredPush(other, target, credential, code, contact);
+    StoredPush with(PushSubscription other, LoginName by) {
+        return new StoredPush(other, target, credential, code, contact, Optional.of(by));
     }
 }

@@ -30,7 +30,10 @@ public record SendingRights(
 
     /** The login name and the aliases. A catch-all gives no right to the addresses of others. */
     public List<String> addresses(Identity login) {
-        DirectoryEntry entry = entry(login);
+        return addresses(entry(login));
+    }
+
+    public List<String> addresses(DirectoryEntry entry) {
         return Stream.concat(
                         Stream.of(entry.login()),
                         entry.aliases().stream().sorted(Comparator.comparing(LoginName::value)))
