@@ -112,11 +112,12 @@ public final class JmapProgram {
             }
             new ProcessBuilder("sync").start().waitFor();
             compare("The first requests", servers, 3);
-            cyrus.stop();
+
             for (int i = 0; i < WARMING_ROUNDS; i++) {
                 var _ = ours.round();
             }
-            compare("After " + WARMING_ROUNDS + " further rounds", Map.of("Culver", ours), 9);
+            compare("After " + WARMING_ROUNDS + " further rounds of Culver", servers, 9);
+            cyrus.stop();
             print("\n%s", EventStreams.measure(culver, port));
         }
     }

@@ -40,6 +40,7 @@ public final class Cyrus implements MailServer {
             conversations: yes
             conversations_counted_flags: \\Draft \\Flagged $HasAttachment
             search_engine: xapian
+            search_index_headers: no
             search_batchsize: 8192
             defaultsearchtier: t1
             t1searchpartition-default: @DIR@/search
@@ -121,7 +122,9 @@ public final class Cyrus implements MailServer {
     }
 
     private void install() throws IOException, InterruptedException {
-        Files.createDirectories(directory.resolve("state"));
+        // Without db/ for its stamp, Cyrus rewrites the conversations each time that it opens them.
+        Files.createDirectories(directory.resolve("state/db"));
+        Files.createDirectories(directory.resolve("state/socket"));
         Files.createDirectories(directory.resolve("mail"));
         Files.writeString(
                 configuration(),
