@@ -15,11 +15,13 @@ import io.culver.model.SearchCriteria;
 import io.culver.model.email.EmailFilter;
 import io.culver.model.email.EmailLimits;
 import io.culver.model.email.EmailRow;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -66,7 +68,8 @@ final class EmailMatching {
 
     /** Comes first. Fails as {@link SearchMessages#search}. */
     void lookUpTexts(TextAnswers answers) {
-        List<SearchCriteria> wanted = textsOf(filter.all()).distinct().toList();
+        List<SearchCriteria> wanted =
+                textsOf(filter.all()).flatMap(EmailMatching::places).distinct().toList();
         if (wanted.size() > TextSearchLimits.TEXT_CRITERIA) {
             throw MailboxLimit.TEXT_CRITERIA.refusal();
         }
@@ -77,10 +80,51 @@ final class EmailMatching {
                             wanted,
                             new Candidates(copies()),
                             view.account().seq());
-            for (int i = 0; i < wanted.size(); i++) {
-                texts.put(wanted.get(i), IdSet.of(matches.get(i).emails().stream()));
-            }
+            textsOf(filter.all())
+                    .distinct()
+                    .forEach(text ->
+                            texts.put(
+                                    text,
+                                    IdSet.of(
+                                            places(text)
+                                                    .flatMapToLong(it ->
+                                                            matches
+                                                                    .get(wanted.indexOf(it))
+                                                                    .emails()
+                                                                    .stream()))));
         }
+    }
+
+    /** Unlike IMAP's TEXT, {@code text} leaves out fields such as Received. RFC 8621 §4.4.1 */
+    private static Stream<SearchCriteria> places(SearchCriteria wanted) {
+        return wanted instanceof SearchCriteria.Text(var text)
+                ? Stream.concat(
+                        Stream.of("from", "to", "cc", "bcc", "subject")
+                                .map(it -> new SearchCriteria.Header(it, text)),
+                        Stream.of(new SearchCriteria.Body(text)))
+                : Stream.of(wanted);
+    }
+
+    /**
+     * A copy of each match, or several. Absent if the filter has more than one mailbox and texts,
+     * and so needs {@link #matches}.
+     */
+    Optional<List<SelectedRows>> matchingCopies() {
+        if (!filter.required()
+                .allMatch(it ->
+                        it instanceof EmailFilter.Text
+                                || (it instanceof EmailFilter.InMailbox(var id)
+                                        && only.equals(Optional.of(id))))) {
+            return Optional.empty();
+        }
+        Function<Segment, BitSet> wanted =
+                segment -> {
+                    BitSet rows = segment.allRows();
+                    texts.values().forEach(it -> rows.and(segment.withEmails(it)));
+                    return rows;
+                };
+        return Optional.of(
+                mailboxes().stream().flatMap(it -> EmailView.copies(it, wanted).stream()).toList());
     }
 
     /** Reads the store, so it comes before the turn to compute. */

@@ -28,6 +28,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -145,34 +146,47 @@ public final class QueryEmails implements EmailViews.Turns {
             Map<EmailId, MessageKeys> read = keys(view, matching.mailboxes(), query, turn);
             matching.lookUpAttachments(attachments);
             turn.compute(view.account().messageCount());
-            List<EmailRow> emails = matching.matches();
-            boolean isNewestFirst = query.sort().isEmpty() || query.sort().getFirst().isReverse();
-            if (isNewestFirst) {
-                Collections.reverse(emails);
+            if (query.sort().size() == 1
+                    && query.sort().getFirst() instanceof EmailQuery.ByKey(var key, var isReverse)
+                    && key == SortKey.ARRIVAL) {
+                Optional<List<SelectedRows>> copies = matching.matchingCopies();
+                if (copies.isPresent()) {
+                    return new ArrivalOrder(copies.get()).ids(isReverse, query.collapsesThreads());
+                }
             }
-            query.sort().stream()
-                    .map(order -> {
-                        Comparator<EmailRow> ascending =
-                                switch (order) {
-                                    case EmailQuery.ByKey it ->
-                                            by(
-                                                    it.key(),
-                                                    email ->
-                                                            read.getOrDefault(
-                                                                    email.id(), MessageKeys.NONE));
-                                    case EmailQuery.ByKeyword it ->
-                                            Comparator.comparing(matching.test(it.keyword())::test);
-                                };
-                        return order.isReverse() ? ascending.reversed() : ascending;
-                    })
-                    .reduce(Comparator::thenComparing)
-                    .ifPresent(emails::sort);
-            var threads = new IdSet();
-            return emails.stream()
-                    .filter(it -> !query.collapsesThreads() || threads.add(it.thread().value()))
-                    .mapToLong(it -> it.id().value())
-                    .toArray();
+            return sorted(matching, query, read);
         }
+    }
+
+    private static long[] sorted(
+            EmailMatching matching, EmailQuery query, Map<EmailId, MessageKeys> read) {
+        List<EmailRow> emails = matching.matches();
+        boolean isNewestFirst = query.sort().isEmpty() || query.sort().getFirst().isReverse();
+        if (isNewestFirst) {
+            Collections.reverse(emails);
+        }
+        query.sort().stream()
+                .map(order -> {
+                    Comparator<EmailRow> ascending =
+                            switch (order) {
+                                case EmailQuery.ByKey it ->
+                                        by(
+                                                it.key(),
+                                                email ->
+                                                        read.getOrDefault(
+                                                                email.id(), MessageKeys.NONE));
+                                case EmailQuery.ByKeyword it ->
+                                        Comparator.comparing(matching.test(it.keyword())::test);
+                            };
+                    return order.isReverse() ? ascending.reversed() : ascending;
+                })
+                .reduce(Comparator::thenComparing)
+                .ifPresent(emails::sort);
+        var threads = new IdSet();
+        return emails.stream()
+                .filter(it -> !query.collapsesThreads() || threads.add(it.thread().value()))
+                .mapToLong(it -> it.id().value())
+                .toArray();
     }
 
     private Map<EmailId, MessageKeys> keys(

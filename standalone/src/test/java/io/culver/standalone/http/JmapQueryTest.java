@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class JmapQueryTest extends JmapFixture {
                     filter: {noneInThreadHaveKeyword: '$seen'}                                       | C
                     filter: {allInThreadHaveKeyword: '$seen'}                                        | ``
                     filter: {text: 'red boat'}                                                       | BA
+                    filter: {text: 'Jan'}                                                            | ``
                     filter: {body: '"red boat"'}                                                     | A
                     filter: {header: ['in-reply-to']}                                                | B
                     sort: [{property: 'subject'}]                                                    | BCA
@@ -220,5 +222,49 @@ class JmapQueryTest extends JmapFixture {
         var _ = guest.session();
         assertEquals(json(thread), guest.call("Thread/get", "ids: " + thread).path("notFound"));
         assertEquals(List.of("INBOX"), guest.call("Mailbox/get", "").findValuesAsText("name"));
+    }
+
+    /** A second comparator takes the general way to the same list. */
+    @Test
+    void theOrderOfArrivalEqualsThatOfAnyOtherQuery() {
+        var random = new SplittableRandom(1);
+        List<String> places =
+                List.of(ada.into("INBOX"), ada.into("Archive"), ada.into("INBOX", "Archive"));
+        for (int i = 0; i < 60; i++) {
+            ada.create(
+                    "Email",
+                    places.get(random.nextInt(3))
+                            + ", subject: 'a%d b%d', references: ['%d@x'], receivedAt: '2020-01-01T00:00:0%dZ'"
+                                    .formatted(
+                                            random.nextInt(2),
+                                            random.nextInt(2),
+                                            random.nextInt(20),
+                                            random.nextInt(10)));
+        }
+        ada.imap("SELECT INBOX", "COPY 1:9 INBOX", "STORE 5:15 FLAGS \\Deleted");
+        String inbox = "inMailbox: '" + ada.id("INBOX") + "'";
+        for (String filter :
+                List.of(
+                        "",
+                        inbox,
+                        "text: 'a1'",
+                        inbox + ", text: 'a1 b0'",
+                        "operator: 'AND', conditions: [{"
+                                + inbox
+                                + "}, {inMailbox: '"
+                                + ada.id("Archive")
+                                + "'}]")) {
+            for (int i = 0; i < 4; i++) {
+                String query =
+                        "filter: {%s}, collapseThreads: %b, sort: [{property: 'receivedAt', isAscending: %b}"
+                                .formatted(filter, i < 2, i % 2 == 0);
+                JsonNode ids = ada.call("Email/query", query + "]").path("ids");
+                assertFalse(ids.isEmpty());
+                assertEquals(
+                        ada.call("Email/query", query + ", {property: 'receivedAt'}]").path("ids"),
+                        ids,
+                        query);
+            }
+        }
     }
 }
