@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -210,5 +211,18 @@ class TimelineTest {
         List<Burst> all = bursts();
         assertEquals(TimelineLimits.ROWS, all.size());
         assertEquals(2, all.getFirst().emails().size());
+    }
+
+    @Test
+    void followsMoreMessagesThanWaitInAReplay() {
+        past.fill("A", 1);
+        past.nobody.create("B");
+        IntStream.range(0, 13).forEach(_ -> past.nobody.copy("A", "A"));
+        past.laptop.move("A", "B");
+        past.phone.move("B", "Trash");
+        past.phone.expunge("Trash");
+        assertEquals("MOVED 1 A, MOVED 1 B, DELETED 1 Trash", rows());
+        Timelines.Found found = timelines.all(ACCOUNT, OWNER);
+        assertEquals(List.of(), found.present().places(found.emails()));
     }
 }

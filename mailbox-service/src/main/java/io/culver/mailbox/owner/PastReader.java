@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.Outline;
+import io.culver.mailbox.domain.SkimmedChanges;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.LogEntry;
@@ -98,7 +99,8 @@ final class PastReader {
         Optional<Checkpoint> base = since.isPresent() ? base(now, since.get()) : oldest(now);
         CheckpointReader.Read from =
                 base.map(checkpoints::read).orElse(CheckpointReader.Read.NOTHING);
-        return run(now, new Replay(from, now.retained().swept(), since, visitor)).state;
+        Replay done = run(now, new Replay(from, now.retained().swept(), since, visitor));
+        return done.skimmed.settle(done.state);
     }
 
     /** See {@link AccountOwners#follow}. */
@@ -254,6 +256,7 @@ final class PastReader {
         private final Optional<Instant> since;
         private final PastVisitor visitor;
         private final PastOrigins origins = new PastOrigins(PastReader.this::entry);
+        private final SkimmedChanges skimmed = new SkimmedChanges();
         private AccountState state;
         private EntryHash hash;
         private boolean isOver;
@@ -307,8 +310,14 @@ final class PastReader {
             }
             Entry entry = origins.next(seq, linked);
             needsMessages = isOutline && !Outline.canApply(entry.change());
+            if (visitor.skims()) {
+                state = skimmed.before(state, entry.change());
+            }
             if (!needsMessages && (isSwept || visitor.visit(state, seq, entry))) {
-                state = state.apply(entry, seq);
+                state =
+                        visitor.skims()
+                                ? skimmed.apply(state, entry, seq)
+                                : state.apply(entry, seq);
                 hash = EntryHash.of(stored);
             } else {
                 isOver = true;

@@ -61,6 +61,12 @@ final class Bursts implements MailVisitor {
         return List.copyOf(all);
     }
 
+    /** A row that is undone needs the flags of its messages. */
+    @Override
+    public boolean skims() {
+        return only.isEmpty();
+    }
+
     boolean hasFoundRow() {
         return device.isPresent();
     }
