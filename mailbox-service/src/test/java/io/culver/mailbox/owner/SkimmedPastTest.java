@@ -8,8 +8,11 @@ import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.RandomRequests;
+import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.SelectedRows;
 import io.culver.model.Flag;
+import io.culver.model.FlagChange;
+import io.culver.model.Flags;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
@@ -85,11 +88,25 @@ class SkimmedPastTest {
         AccountOwner owner = new OwnerRig(1).owner();
         for (int i = 0; i < 600; i++) {
             try {
-                owner.executeAll(List.of(requests.next(owner.current())));
+                owner.executeAll(List.of(withDraft(requests.next(owner.current()))));
             } catch (MailException _) { // Some are meant to be refused.
             }
         }
         assertTrue(owner.current().seq().value() > 100);
         assertIterableEquals(replay(owner, false), replay(owner, true));
+    }
+
+    private static Request withDraft(Request request) {
+        if (request instanceof Request.StoreFlags it
+                && it.change().flags().contains(Flag.FLAGGED)) {
+            Flags draft = Flags.of(Flag.DRAFT);
+            return new Request.StoreFlags(
+                    it.mailbox(),
+                    it.uids(),
+                    it.change() instanceof FlagChange.Remove
+                            ? new FlagChange.Remove(draft)
+                            : new FlagChange.Add(draft));
+        }
+        return request;
     }
 }
