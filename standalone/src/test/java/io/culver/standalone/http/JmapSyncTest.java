@@ -115,6 +115,16 @@ class JmapSyncTest extends JmapFixture {
         }
     }
 
+    private void changeAsGuest(
+            JmapUser guest, RandomGenerator random, String mailbox, String store) {
+        String command = pick(random, List.of("SUBSCRIBE", "SUBSCRIBE", "UNSUBSCRIBE"));
+        String shared = " \"Other Users/" + ada.name() + "/";
+        guest.imap(
+                command + shared + mailbox + "\"",
+                "SELECT" + shared + "INBOX\"",
+                "UID STORE " + store + "FLAGS \\Seen");
+    }
+
     /** Some are refused, such as for a mailbox that was deleted. */
     private void change(ImapClient imap, RandomGenerator random, JmapUser guest) {
         String mailbox = pick(random, MAILBOXES);
@@ -149,16 +159,7 @@ class JmapSyncTest extends JmapFixture {
                                     + " "
                                     + guest.name()
                                     + pick(random, List.of(" lr", " lr", " l", " \"\"")));
-            case 5 ->
-                    guest.imap(
-                            pick(random, List.of("", "", "UN"))
-                                    + "SUBSCRIBE \"Other Users/"
-                                    + ada.name()
-                                    + "/"
-                                    + mailbox
-                                    + "\"",
-                            "SELECT \"Other Users/" + ada.name() + "/INBOX\"",
-                            "UID STORE " + uids + sign + "FLAGS \\Seen");
+            case 5 -> changeAsGuest(guest, random, mailbox, uids + sign);
             default -> {
                 if (imap.command("SELECT " + mailbox).isOk()) {
                     String store =
