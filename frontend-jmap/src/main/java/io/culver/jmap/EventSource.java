@@ -43,6 +43,7 @@ final class EventSource {
     private final Duration ping;
     private final PersonalStates personal;
     private boolean isFollowing;
+    private String settingsHash;
     private GuestSubscriptions subscriptions;
     private final Optional<String> lastEvent;
 
@@ -72,6 +73,7 @@ final class EventSource {
                                 PING_MAX,
                                 Long.parseLong(parameter(request, "ping", "0", "[0-9]{1,16}"))));
         lastEvent = request.header("last-event-id");
+        settingsHash = login.offers().settingsHash();
         login.accounts().forEach((id, it) -> read(id, it, Ijson.object()));
     }
 
@@ -84,9 +86,11 @@ final class EventSource {
     }
 
     void run(OutputStream out) {
-        try (Subscription _ = login.onEnd(notices::release)) {
+        try (Subscription _ = login.onChange(notices::release)) {
             if (lastEvent.filter(it -> !it.equals(eventId())).isPresent()) {
+                login.listAccounts(); // another front end may have had newer ones
                 states.clear();
+                settingsHash = "";
             }
             write(out, ":\n\n");
             follow(out);
@@ -136,6 +140,9 @@ final class EventSource {
         ObjectNode news = Ijson.object();
         Map<String, Account> accounts = login.accounts();
         states.keySet().retainAll(accounts.keySet());
+        if (!settingsHash.equals(login.offers().settingsHash())) {
+            changed.add(SharedLogin.idOf(login.own()));
+        }
         accounts.forEach((id, account) -> {
             if (changed.remove(id) || !states.containsKey(id)) {
                 read(id, account, news);
@@ -174,9 +181,11 @@ final class EventSource {
                                     .filter(it -> !it.equals(id))
                                     .toList()); // they are read after the own account
                 }
+                String hash = login.offers().settingsHash();
                 personal.read(
-                        since.mayHaveSettings(),
+                        since.mayHaveSettings() || !hash.equals(settingsHash),
                         (type, state) -> news.withObjectProperty(id).put(type, state));
+                settingsHash = hash;
             }
             String suffix = subscriptions.suffix(emails);
             boolean hasNewSuffix = !suffix.equals(suffixes.put(id, suffix));
@@ -195,7 +204,7 @@ final class EventSource {
     }
 
     private String eventId() {
-        return UUID.nameUUIDFromBytes(states.toString().getBytes(StandardCharsets.US_ASCII))
+        return UUID.nameUUIDFromBytes((states + settingsHash).getBytes(StandardCharsets.US_ASCII))
                 .toString();
     }
 

@@ -31,7 +31,7 @@ class ShippedTablesTest {
                     "grant_key, session_end, home, schema_version, console/ACCOUNT, file, file/SLICE, files-of CALLER",
                     "import-source, import-source/SLICE, receiver-error, receiver-error @DOMAIN, restored-XYZ, store",
                     "alarms @DOMAIN, login-link-XYZ, notice-XYZ, undelivered/SLICE, undelivered-to ACCOUNT",
-                    "push-XYZ, push-key, sent-XYZ, uploads-XYZ",
+                    "push-XYZ, push-guests-XYZ, push-key, sent-XYZ, uploads-XYZ",
                     "task, task-NUMBER, tasks-of ACCOUNT, task-node",
                     "site, site-passes, site-left-out/PART, site-key-XYZ, site-used-XYZ, site-rescued-XYZ");
 

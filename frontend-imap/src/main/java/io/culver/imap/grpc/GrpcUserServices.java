@@ -71,7 +71,9 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
                         () -> account.calls().read(() -> stub(CallLimits.CALL).offers(user())),
                         JmapOffersResponse::getDefaultInstance);
         return new UserServices.Offers(
-                it.getHasRelay(), Optional.of(it.getPushKey()).filter(key -> !key.isEmpty()));
+                it.getHasRelay(),
+                Optional.of(it.getPushKey()).filter(key -> !key.isEmpty()),
+                it.getSettingsHash());
     }
 
     @Override

@@ -10,8 +10,12 @@ import java.util.Optional;
 
 /** What JMAP gives a user beside mailboxes and emails. Changes can fail with a {@link SetError}. */
 public interface UserServices {
-    /** What depends on the settings of the mailbox nodes. */
-    record Offers(boolean hasRelay, Optional<String> pushKey) {}
+    /**
+     * What depends on the settings of the mailbox nodes.
+     *
+     * @param settingsHash changes with the account's names and its standard quota
+     */
+    record Offers(boolean hasRelay, Optional<String> pushKey, String settingsHash) {}
 
     Offers offers();
 

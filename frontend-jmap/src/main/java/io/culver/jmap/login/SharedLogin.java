@@ -29,7 +29,7 @@ public final class SharedLogin {
     private final AtomicBoolean hasEnded = new AtomicBoolean();
     private volatile Instant used;
     private Map<String, Account> accounts = Map.of();
-    private UserServices.Offers offers = new UserServices.Offers(false, Optional.empty());
+    private UserServices.Offers offers = new UserServices.Offers(false, Optional.empty(), "");
     private Instant listed = Instant.MIN;
 
     SharedLogin(HttpLogins.Admitted admitted, String name, Clock clock) {
@@ -76,6 +76,7 @@ public final class SharedLogin {
         offers = own().emails().user().offers();
         accounts = all;
         listed = clock.instant();
+        listeners.forEach(Runnable::run);
     }
 
     /** An account that is only away stays, or clients would drop what they have of it. */
@@ -105,8 +106,11 @@ public final class SharedLogin {
                 && now.isBefore(used.plus(JmapLimits.LOGIN_UNUSED));
     }
 
-    /** Calls the listener when the login ends. It must not block. */
-    public Subscription onEnd(Runnable listener) {
+    /**
+     * Calls the listener when the accounts and offers were read again, and when the login ends. It
+     * must not block.
+     */
+    public Subscription onChange(Runnable listener) {
         listeners.add(listener);
         return () -> listeners.remove(listener);
     }

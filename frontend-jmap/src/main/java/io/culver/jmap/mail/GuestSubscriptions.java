@@ -40,13 +40,10 @@ public final class GuestSubscriptions {
      */
     public String suffix(AccountEmails account) {
         String prefix = account.prefix();
-        String all =
-                prefix.isEmpty()
-                        ? ""
-                        : names().tailSet(prefix).stream()
-                                .takeWhile(it -> it.startsWith(prefix))
-                                .collect(Collectors.joining("\n"));
-        return all.isEmpty() ? "" : "~" + HashedState.hash(all);
+        return prefix.isEmpty()
+                ? ""
+                : HashedState.suffix(
+                        names().tailSet(prefix).stream().takeWhile(it -> it.startsWith(prefix)));
     }
 
     boolean contain(AccountEmails account, MailboxName name) {

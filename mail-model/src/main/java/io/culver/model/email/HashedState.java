@@ -29,6 +29,15 @@ public record HashedState(Map<String, String> hashes) {
                         12);
     }
 
+    /**
+     * What a guest's state of mailboxes ends with, given the names there that they have subscribed
+     * to.
+     */
+    public static String suffix(Stream<String> subscribed) {
+        String all = subscribed.sorted().collect(Collectors.joining("\n"));
+        return all.isEmpty() ? "" : "~" + hash(all);
+    }
+
     /** Each resource with a limit is an object. */
     public static HashedState of(Quota quota) {
         Map<String, String> hashes = new HashMap<>();

@@ -1,5 +1,6 @@
 package io.culver.node.api;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.model.AccountId;
@@ -10,12 +11,14 @@ import io.culver.storage.codec.ChecksummedFrame;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -65,6 +68,12 @@ public final class Table<T extends Record> {
     /** The section that has an account's row, one of 4,096. */
     public static String sectionOf(String prefix, AccountId account) {
         return prefix + account.toString().substring(0, 3);
+    }
+
+    /** Divides the results of {@link #sectionOf} among the slices. */
+    public static Stream<String> sectionsOf(String prefix, DirectorySlice slice) {
+        return IntStream.iterate(slice.index(), it -> it < 4_096, it -> it + DirectorySlice.COUNT)
+                .mapToObj(it -> prefix + HexFormat.of().toHexDigits(it, 3));
     }
 
     public Optional<T> find(String name) {

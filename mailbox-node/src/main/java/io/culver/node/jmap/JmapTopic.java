@@ -5,6 +5,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.contents.ReadContents;
+import io.culver.mailbox.round.Round;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.Topic;
 import io.culver.node.event.Webhooks;
@@ -12,8 +13,11 @@ import io.culver.node.file.ChunkedFiles;
 import io.culver.node.file.UploadedBlobs;
 import io.culver.node.jmap.grpc.CallingLogin;
 import io.culver.node.jmap.grpc.JmapUsersGrpcService;
+import io.culver.node.jmap.push.GuestPushSender;
 import io.culver.node.jmap.push.PushCalls;
 import io.culver.node.jmap.push.PushEnvironment;
+import io.culver.node.jmap.push.PushExpiry;
+import io.culver.node.jmap.push.PushGuests;
 import io.culver.node.jmap.push.PushSender;
 import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.push.PushedStates;
@@ -28,7 +32,8 @@ import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
 /** Uploads, sending, vacation responses and Web Push. */
-public record JmapTopic(ServerServiceDefinition service, Webhooks http) implements Topic {
+public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Round> rounds)
+        implements Topic {
     public static JmapTopic of(
             MailboxService core, ChunkedFiles files, RelaySetting relay, OutsideAddresses outside) {
         NodeEnvironment node = core.node();
@@ -53,10 +58,11 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
         var http = new Webhooks(outside, core.threads(), node.clock());
         PushSubscriptions pushes = pushes(core, http);
         var vacations = new VacationNotes(core.mail().owners(), forms);
-        core.hooks()
-                .onCommit(
-                        new PushSender(
-                                pushes, new PushedStates(core.mail().owners(), rights, vacations)));
+        var guests = new PushGuests(pushes, core.mail().identifiers());
+        var own = new PushSender(pushes, new PushedStates(core.mail().owners(), rights, vacations));
+        core.hooks().onCommit(own);
+        core.hooks().onCommit(new GuestPushSender(pushes, guests, core.mail().identifiers()));
+        core.accounts().domains().watch(own);
         core.accounts()
                 .accounts()
                 .deletion()
@@ -64,12 +70,14 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http) implemen
                     uploads.forget(it);
                     counts.forget(it);
                     pushes.forget(it);
+                    guests.forget(it);
                 });
         return new JmapTopic(
                 ServerInterceptors.intercept(
-                        new JmapUsersGrpcService(uploads, sender, vacations, pushes),
+                        new JmapUsersGrpcService(uploads, sender, vacations, pushes, guests),
                         new CallingLogin(core.accounts().grants())),
-                http);
+                http,
+                List.of(new PushExpiry(pushes, guests).round()));
     }
 
     private static PushSubscriptions pushes(MailboxService core, Webhooks http) {

@@ -9,6 +9,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -65,6 +66,10 @@ public final class TestNode implements AutoCloseable {
     private final ManagedChannel channel;
 
     public TestNode(Path data) throws IOException {
+        this(data, MemoryStore.open(), Clock.systemUTC());
+    }
+
+    public TestNode(Path data, Store store, Clock clock) throws IOException {
         var config =
                 new MailboxServiceConfig(
                         AccountsConfig.of(1).withCheapHashes(),
@@ -76,9 +81,9 @@ public final class TestNode implements AutoCloseable {
         mailbox =
                 new MailboxService(
                         config,
-                        MemoryStore.open(),
+                        store,
                         new NoSearch(),
-                        Clock.systemUTC(),
+                        clock,
                         new SecureRandom(),
                         new SimpleMeterRegistry(),
                         OpenTelemetry.noop().getTracer(""));

@@ -98,6 +98,18 @@ public final class EmailViews {
         return EmailView.stateOf(entry, "");
     }
 
+    /** That of a guest, for which an outline is enough. Absent if they may read nothing. */
+    public static Optional<EmailState> stateOf(AccountOwner owner, Actor.Guest guest) {
+        EntryId last = owner.states().last();
+        var view =
+                new EmailView(
+                        new AccountUse(owner.account(), guest),
+                        new NamedStates.Named(owner.currentOutline(), last.hash()));
+        return view.readable().isEmpty()
+                ? Optional.empty()
+                : Optional.of(EmailView.stateOf(last, view.rights()));
+    }
+
     /** An email of the account's own user, with all acknowledged changes. */
     public static Optional<EmailRow> find(AccountOwner owner, EmailId email) {
         IdSet ids = IdSet.of(LongStream.of(email.value()));

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.crypto.ECDSAVerifier;
 import com.nimbusds.jwt.SignedJWT;
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.interfaces.ECPublicKey;
@@ -174,13 +176,18 @@ class JmapPushTest extends JmapFixture {
         assertEquals("rateLimit", ada.tryCreate(TYPE, at("/")));
     }
 
-    private void assertPushed(String... types) throws Exception {
+    private void assertPushed(JmapUser user, String... types) throws Exception {
+        String states =
+                Stream.of(types)
+                        .map(it ->
+                                it
+                                        + ": "
+                                        + user.call(it.replace("Delivery", "") + "/get", "")
+                                                .path("state"))
+                        .collect(Collectors.joining(","));
         assertEquals(
-                json(
-                        Stream.of(types)
-                                .map(it -> it + ": " + ada.call(it + "/get", "").path("state"))
-                                .collect(Collectors.joining(",", "{", "}"))),
-                service.decrypt(service.pushes.take()).path("changed").path(ada.account()));
+                json("{" + user.account() + ": {" + states + "}}"),
+                service.decrypt(service.pushes.take()).path("changed"));
     }
 
     /** RFC 8621 §1.5; RFC 9425 §6 */
@@ -189,15 +196,15 @@ class JmapPushTest extends JmapFixture {
         subscribe(ada, at("/") + ", types: ['Identity', 'VacationResponse', 'Quota']");
         ada.append("INBOX", "A: b\n\n");
         ada.create("Identity", "name: 'Ä', email: '" + ada.name() + "'");
-        assertPushed("Identity");
+        assertPushed(ada, "Identity");
         ada.imap("SETMETADATA \"\" (/private/vendor/culver/identity/i000000000000 \"{\")");
-        assertPushed("Identity");
+        assertPushed(ada, "Identity");
         api.call(root, "absence set", "account", ada.name(), "state", "on", "text", "Away").ok();
-        assertPushed("VacationResponse");
+        assertPushed(ada, "VacationResponse");
         api.call(root, "account quota", "account", ada.name(), "messages", "5").ok();
-        assertPushed("Quota");
+        assertPushed(ada, "Quota");
         ada.append("INBOX", "A: b\n\n");
-        assertPushed("Quota");
+        assertPushed(ada, "Quota");
     }
 
     /** RFC 8030 §5.4, §7.2 */
@@ -250,5 +257,126 @@ class JmapPushTest extends JmapFixture {
                                 .asText());
         subscribe(phone, at("/"));
         assertEquals(end, phone.call(TYPE + "/get", "").at("/list/0/expires").asText());
+    }
+
+    /** RFC 8621 §1.5 */
+    @Test
+    void pushesTheIdentitiesOfNewNames() throws Exception {
+        subscribe(ada, at("/"));
+        for (boolean removes : List.of(false, true)) {
+            api.call(
+                            root,
+                            "account alias",
+                            "account",
+                            ada.name(),
+                            "alias",
+                            "a" + ada.name(),
+                            "remove",
+                            removes)
+                    .ok();
+            assertPushed(ada, "Identity");
+        }
+        api.call(root, "account rename", "account", ada.name(), "newName", "b" + ada.name()).ok();
+        assertPushed(new JmapUser(api, "b" + ada.name(), ada.account()), "Identity");
+    }
+
+    private void assertStreamed(JmapUser user, String type, String command, Object... arguments) {
+        try (Stream<String> events =
+                api.send(
+                                user.request("/jmap/events?closeafter=state&types=" + type),
+                                HttpResponse.BodyHandlers.ofLines())
+                        .body()) {
+            api.call(root, command, arguments).ok();
+            var _ = user.session(); // instead of five minutes
+            String state = user.call(type + "/get", "").path("state").toString();
+            assertTrue(events.anyMatch(it -> it.contains(state)));
+        }
+    }
+
+    /** RFC 8621 §1.5; RFC 9425 §6 */
+    @Test
+    void theEventSourceHasNewNamesAndStandardQuotas() {
+        assertStreamed(
+                ada, "Identity", "account alias", "account", ada.name(), "alias", "a" + ada.name());
+        api.call(root, "domain add", "domain", "quota.example").ok();
+        api.call(root, "account rename", "account", ada.name(), "newName", "ada@quota.example")
+                .ok();
+        assertStreamed(
+                new JmapUser(api, "ada@quota.example", ada.account()),
+                "Quota",
+                "domain set",
+                "domain",
+                "quota.example",
+                "messages",
+                "7");
+    }
+
+    /** Fetches the guest's session, and waits until the account pushes to guests. */
+    private void enter(JmapUser guest) {
+        var _ = guest.session();
+        eventually(() ->
+                ada.imapResponse("GETMETADATA (DEPTH infinity) \"\" /private/vendor/culver")
+                        .contains("guest-push-until"));
+    }
+
+    /** RFC 8620 §7.1; RFC 8621 §1.5 */
+    @Test
+    void pushesWhatAGuestCanSeeWithTheirStates() throws Exception {
+        JmapUser bob = JmapUser.add(api, root).in(ada);
+        ada.imap(
+                "CREATE a/b",
+                "SETACL a/b " + bob.name() + " lr",
+                "SETACL INBOX somebody lr",
+                "SETACL Sent " + bob.name() + " l");
+        subscribe(bob, at("/"));
+        enter(bob);
+        ada.append("INBOX", "A: b\n\n");
+        ada.append("Sent", "A: b\n\n");
+        assertPushed(bob, "Mailbox");
+        ada.imap("SELECT INBOX", "MOVE 1 a/b");
+        assertPushed(bob, "Mailbox", "Thread", "Email", "EmailDelivery");
+        ada.imap("RENAME a c");
+        assertPushed(bob, "Mailbox", "Thread", "Email");
+
+        bob.imap("SUBSCRIBE \"Other Users/" + ada.name() + "/c/b\"");
+        ObjectNode both = service.decrypt(service.pushes.take()).withObjectProperty("changed");
+        both.setAll(service.decrypt(service.pushes.take()).withObjectProperty("changed"));
+        assertEquals(
+                json("{Mailbox: " + bob.call("Mailbox/get", "").path("state") + "}"),
+                both.path(ada.account()));
+    }
+
+    /** RFC 8620 §7.1; RFC 8030 §5.4 */
+    @Test
+    void pushesAGroupsMailboxWhileTheGuestIsAMember() throws Exception {
+        JmapUser bob = JmapUser.add(api, root);
+        subscribe(bob, at("/") + ", types: ['EmailDelivery']");
+        api.call(root, "group add", "group", "team", "user", bob.name()).ok();
+        api.call(
+                        root,
+                        "mailbox share",
+                        "account",
+                        ada.name(),
+                        "mailbox",
+                        "INBOX",
+                        "with",
+                        "$team",
+                        "rights",
+                        "lr")
+                .ok();
+        enter(bob);
+        service.statuses.addAll(List.of(429, 429));
+        ada.append("INBOX", "A: b\n\n");
+        PushService.Push shared = service.pushes.take();
+        assertEquals(
+                bob.in(ada).state(), service.decrypt(shared).findValue("EmailDelivery").asText());
+
+        api.call(root, "group remove", "group", "team", "user", bob.name()).ok();
+        ada.append("INBOX", "A: b\n\n");
+        bob.append("INBOX", "A: b\n\n");
+        assertNotEquals(
+                shared.headers().get("Topic"), service.pushes.take().headers().get("Topic"));
+        assertPushed(
+                bob, "EmailDelivery"); // the retry for the shared account was due before this one
     }
 }

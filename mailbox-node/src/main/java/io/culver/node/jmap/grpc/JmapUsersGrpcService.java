@@ -3,13 +3,18 @@ package io.culver.node.jmap.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.mailbox.grpc.IncomingPieces;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.QuotaLimits;
+import io.culver.model.QuotaResource;
+import io.culver.model.email.HashedState;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SetError;
 import io.culver.model.login.Identity;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.file.UploadedBlobs;
+import io.culver.node.jmap.push.PushGuests;
 import io.culver.node.jmap.push.PushSubscriptions;
 import io.culver.node.jmap.send.EmailSender;
 import io.culver.node.sieve.VacationNotes;
@@ -34,6 +39,7 @@ import io.culver.proto.mailbox.v1.VacationNote;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,22 +50,29 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
     private final EmailSender sender;
     private final VacationNotes vacations;
     private final PushSubscriptions pushes;
+    private final PushGuests guests;
 
     public JmapUsersGrpcService(
             UploadedBlobs uploads,
             EmailSender sender,
             VacationNotes vacations,
-            PushSubscriptions pushes) {
+            PushSubscriptions pushes,
+            PushGuests guests) {
         this.uploads = uploads;
         this.sender = sender;
         this.vacations = vacations;
         this.pushes = pushes;
+        this.guests = guests;
     }
 
     @Override
     public void offers(JmapUserRequest request, StreamObserver<JmapOffersResponse> response) {
-        var _ = CallingLogin.of(request.getAccountId());
-        var offers = JmapOffersResponse.newBuilder().setHasRelay(sender.relay().isPresent());
+        Identity login = CallingLogin.of(request.getAccountId());
+        guests.enter(login.account()); // the session may name new accounts
+        var offers =
+                JmapOffersResponse.newBuilder()
+                        .setHasRelay(sender.relay().isPresent())
+                        .setSettingsHash(settingsHash(login));
         try {
             offers.setPushKey(pushes.calls().key().publicKey());
         } catch (MailException failure) {
@@ -68,6 +81,18 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
                     .log("Key for Web Push cannot be read; the session does not offer it");
         }
         Unary.answer(response, offers.build());
+    }
+
+    private String settingsHash(Identity login) {
+        QuotaLimits quota = sender.owners().standardQuota(login.account());
+        return HashedState.hash(
+                sender.rights()
+                                .directory()
+                                .find(login.user())
+                                .map(it ->
+                                        it.names().stream().map(LoginName::value).sorted().toList())
+                        + " "
+                        + Stream.of(QuotaResource.values()).map(quota::of).toList());
     }
 
     @Override
@@ -202,6 +227,7 @@ public final class JmapUsersGrpcService extends JmapUsersGrpc.JmapUsersImplBase 
                                                     request.getP256Dh(),
                                                     request.getAuth()))
                                     : pushes.update(login, terms)));
+            guests.enter(login.account());
         } catch (SetError refusal) {
             result.setRefusal(EmailChangeCodec.encode(refusal));
         }

@@ -12,6 +12,15 @@ final class PushLimits {
 
     static final Duration AGE = Duration.ofDays(7);
 
+    /** How long marks and guests' entries last. The further day saves a write at each renewal. */
+    static final Duration MARKED = AGE.plusDays(1);
+
+    /** That get the pushes of one account. Each costs a few reads and a call for each change. */
+    static final int GUESTS = 1_000;
+
+    /** How long a request waits for its user to be entered at shared accounts. */
+    static final Duration ENTERING = Duration.ofSeconds(1);
+
     /** Characters of an address, and of a device's id with its types. */
     static final int TEXT = 2_000;
 
@@ -29,7 +38,10 @@ final class PushLimits {
     /** Of one push, within about five minutes. The next change begins anew. */
     static final int ATTEMPTS = 7;
 
-    /** Accounts whose pushes a node sends or delays at once. Those of others are dropped. */
+    /**
+     * Accounts whose pushes a node sends or delays at once, and as many guests. Those of others are
+     * dropped.
+     */
     static final int ACCOUNTS = 10_000;
 
     private PushLimits() {}

@@ -1,13 +1,10 @@
 package io.culver.node.jmap.push;
 
 import io.culver.accounts.store.SessionEnd;
-import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.owner.AccountOwner;
 import io.culver.model.AccountId;
-import io.culver.model.AnnotationName;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
-import io.culver.model.Octets;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SetError;
 import io.culver.model.login.Identity;
@@ -16,14 +13,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -32,11 +28,7 @@ import java.util.function.Predicate;
  * and keys after they are destroyed. RFC 8620 §7.2
  */
 public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
-    /**
-     * Until when the account may have a subscription, so that commits of other accounts read
-     * nothing.
-     */
-    static final AnnotationName MARK = new AnnotationName("/private/vendor/culver/push-until");
+    static final String SECTIONS = "push-";
 
     /**
      * The row.
@@ -45,29 +37,17 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
      */
     public record Listed(List<StoredPush> subscriptions, List<Instant> created) {}
 
-    /** SETMETADATA can store any value, which at worst costs reads. */
-    static Instant markOf(AccountState state) {
-        Octets value = state.annotations().values().get(MARK);
-        try {
-            return value == null
-                    ? Instant.MIN
-                    : Instant.parse(new String(value.shared(), StandardCharsets.US_ASCII));
-        } catch (DateTimeParseException _) {
-            return Instant.MIN;
-        }
-    }
-
-    private Instant now() {
+    Instant now() {
         return environment.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private Table<Listed> table(AccountId account) {
+    private Table<Listed> table(String section) {
         return new Table<>(
-                environment.registry(),
-                Table.sectionOf("push-", account),
-                Listed.class,
-                environment.secrets(),
-                _ -> true);
+                environment.registry(), section, Listed.class, environment.secrets(), _ -> true);
+    }
+
+    private Table<Listed> table(AccountId account) {
+        return table(Table.sectionOf(SECTIONS, account));
     }
 
     /** Also drops what has expired. Writes only if anything differs. */
@@ -83,13 +63,12 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
                                                             .orElse(List.of())),
                                             new ArrayList<>(
                                                     row.map(Listed::created).orElse(List.of())));
-                            Predicate<StoredPush> hasExpired =
-                                    it -> !it.terms().expires().isAfter(now());
-                            next.subscriptions.removeIf(hasExpired);
+
+                            next.subscriptions.removeIf(this::hasExpired);
                             next.created.removeIf(
                                     it -> it.plus(Duration.ofHours(1)).isBefore(now()));
                             change.accept(next);
-                            next.subscriptions.removeIf(hasExpired);
+                            next.subscriptions.removeIf(this::hasExpired);
                             return Optional.of(next)
                                     .filter(it ->
                                             !it.subscriptions.isEmpty() || !it.created.isEmpty());
@@ -100,6 +79,35 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
 
     List<StoredPush> all(AccountId account) {
         return change(account, _ -> {});
+    }
+
+    /**
+     * Those that get pushes: none in a copy of the store. Reads each time, as another node may have
+     * destroyed some.
+     */
+    List<StoredPush> active(AccountId account) {
+        return environment.copy().isHeld()
+                ? List.of()
+                : all(account).stream().filter(StoredPush::isVerified).toList();
+    }
+
+    /** Stores the account's login name in its subscriptions, and returns them. */
+    List<StoredPush> rename(AccountId account, LoginName login) {
+        return change(
+                account, row -> row.subscriptions.replaceAll(it -> it.with(it.terms(), login)));
+    }
+
+    void dropExpired(String section) {
+        table(section).stream()
+                .filter(it ->
+                        it.getValue().subscriptions.isEmpty()
+                                || it.getValue().subscriptions.stream().anyMatch(this::hasExpired))
+                .forEach(it ->
+                        remove(new AccountId(UUID.fromString(it.getKey())), this::hasExpired));
+    }
+
+    private boolean hasExpired(StoredPush push) {
+        return !push.terms().expires().isAfter(now());
     }
 
     public List<PushSubscription> of(Identity login) {
@@ -200,20 +208,8 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
 
     /** Writes at most one entry a day. */
     private void mark(AccountOwner owner, Instant expires) {
-        if (expires.isAfter(now()) && markOf(owner.currentOutline()).isBefore(expires)) {
-            owner.executeAll(
-                    List.of(
-                            new Request.SetMetadata(
-                                    Optional.empty(),
-                                    Map.of(
-                                            MARK,
-                                            Optional.of(
-                                                    Octets.wrap(
-                                                            now().plus(PushLimits.AGE.plusDays(1))
-                                                                    .toString()
-                                                                    .getBytes(
-                                                                            StandardCharsets
-                                                                                    .US_ASCII)))))));
+        if (expires.isAfter(now()) && !PushMark.OWN.lasts(owner.currentOutline(), expires)) {
+            PushMark.OWN.set(owner, now());
         }
     }
 

@@ -15,17 +15,15 @@ import io.culver.model.sieve.UserScripts;
 import io.culver.node.jmap.send.SendingRights;
 import io.culver.node.sieve.VacationNotes;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /** The types whose states a change concerns, and these states. RFC 8621 §1.5, RFC 9425 §6 */
 public record PushedStates(AccountOwners owners, SendingRights rights, VacationNotes vacations) {
-    private static final String IDENTITY = "Identity";
+    static final String IDENTITY = "Identity";
     private static final String VACATION = "VacationResponse";
     private static final String QUOTA = "Quota";
 
@@ -71,30 +69,25 @@ public record PushedStates(AccountOwners owners, SendingRights rights, VacationN
     }
 
     /**
-     * By type. Each is read once. Where a state cannot be pushed, that of the mail stands in, which
-     * makes the client fetch it.
+     * By type. Where a state cannot be pushed, that of the mail stands in, which makes the client
+     * fetch it.
      */
     UnaryOperator<String> of(AccountId account, List<StoredPush> subscriptions) {
         AccountOwner owner = owners.owner(account);
         String ofMail = EmailViews.stateOf(owner.states().last()).toString();
-        Map<String, String> read = new HashMap<>();
         return type ->
-                read.computeIfAbsent(
-                        type,
-                        _ ->
-                                switch (type) {
-                                    case QUOTA -> HashedState.of(owner.quota()).toString();
-                                    case VACATION ->
-                                            HashedState.of(vacations.read(account)).toString();
-                                    case IDENTITY ->
-                                            identities(owner, subscriptions)
-                                                    .filter(it -> it.length() <= PushLimits.STATE)
-                                                    .orElse(ofMail);
-                                    default -> ofMail;
-                                });
+                switch (type) {
+                    case QUOTA -> HashedState.of(owner.quota()).toString();
+                    case VACATION -> HashedState.of(vacations.read(account)).toString();
+                    case IDENTITY ->
+                            identities(owner, subscriptions)
+                                    .filter(it -> it.length() <= PushLimits.STATE)
+                                    .orElse(ofMail);
+                    default -> ofMail;
+                };
     }
 
-    /** Absent from a rename until a subscription is renewed. */
+    /** Absent if the subscriptions have missed a rename. */
     private Optional<String> identities(AccountOwner owner, List<StoredPush> subscriptions) {
         return subscriptions.stream()
                 .flatMap(it -> it.user().stream())

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param credential that has created it
  * @param code that the client must send back
  * @param contact for the operator of the push service
- * @param user the login name at its last update, as the directory cannot be searched by id
+ * @param user the login name, as the directory cannot be searched by id
  */
 public record StoredPush(
         PushSubscription terms,

@@ -77,6 +77,11 @@ public final class VapidKey {
         return known;
     }
 
+    /** False if nobody has ever used JMAP. */
+    boolean exists() {
+        return table.find("vapid").isPresent();
+    }
+
     public String publicKey() {
         return stored().point;
     }
