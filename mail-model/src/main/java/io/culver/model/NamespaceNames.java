@@ -40,7 +40,7 @@ public record NamespaceNames(String otherUsers, String shared, boolean explicitI
     }
 
     /** Whether a stored name is in one of the two namespaces. */
-    static boolean contain(MailboxName stored) {
+    public static boolean contain(MailboxName stored) {
         return STANDARD.both().contains(top(stored.value()));
     }
 

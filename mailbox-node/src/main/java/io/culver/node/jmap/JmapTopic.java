@@ -27,6 +27,7 @@ import io.culver.node.jmap.send.SendingRights;
 import io.culver.node.jmap.send.SentCounts;
 import io.culver.node.sieve.RelaySetting;
 import io.culver.node.sieve.VacationNotes;
+import io.culver.node.walk.NodeJobs;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
@@ -35,7 +36,11 @@ import java.util.List;
 public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Round> rounds)
         implements Topic {
     public static JmapTopic of(
-            MailboxService core, ChunkedFiles files, RelaySetting relay, OutsideAddresses outside) {
+            MailboxService core,
+            ChunkedFiles files,
+            RelaySetting relay,
+            OutsideAddresses outside,
+            NodeJobs jobs) {
         NodeEnvironment node = core.node();
         Registry registry = core.accounts().store().registry();
         var uploads = new UploadedBlobs(files, registry, node.clock());
@@ -58,10 +63,10 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Rou
         var http = new Webhooks(outside, core.threads(), node.clock());
         PushSubscriptions pushes = pushes(core, http);
         var vacations = new VacationNotes(core.mail().owners(), forms);
-        var guests = new PushGuests(pushes, core.mail().identifiers());
+        var guests = new PushGuests(pushes, core.mail().identifiers(), jobs);
         var own = new PushSender(pushes, new PushedStates(core.mail().owners(), rights, vacations));
         core.hooks().onCommit(own);
-        core.hooks().onCommit(new GuestPushSender(pushes, guests, core.mail().identifiers()));
+        core.hooks().onCommit(new GuestPushSender(pushes, guests));
         core.accounts().domains().watch(own);
         core.accounts()
                 .accounts()

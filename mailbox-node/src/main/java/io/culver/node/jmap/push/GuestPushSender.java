@@ -1,19 +1,14 @@
 package io.culver.node.jmap.push;
 
-import io.culver.accounts.directory.Groups;
-import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.email.EmailViews;
-import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.LogReceiver;
-import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.MailboxName;
 import io.culver.model.NamespaceNames;
 import io.culver.model.email.EmailState;
-import io.culver.model.email.HashedState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,19 +21,19 @@ import java.util.stream.Stream;
  */
 public final class GuestPushSender implements LogReceiver {
     private final PushSubscriptions subscriptions;
-    private final AclIdentifiers identifiers;
+    private final PushGuests guests;
     private final PushThreads<Visit, SharedChange> byGuest;
     private final PushThreads<AccountId, SharedChange> byAccount;
 
-    /** The mailboxes of others that a user has subscribed to, or unsubscribed from. */
-    private final PushThreads<AccountId, MailboxName> subscribed;
+    private record Visit(AccountId account, AccountId guest, String suffix) {
+        Visit(AccountId account, PushGuests.Guest guest) {
+            this(account, guest.id(), guest.suffix());
+        }
+    }
 
-    private record Visit(AccountId account, AccountId guest) {}
-
-    public GuestPushSender(
-            PushSubscriptions subscriptions, PushGuests guests, AclIdentifiers identifiers) {
+    public GuestPushSender(PushSubscriptions subscriptions, PushGuests guests) {
         this.subscriptions = subscriptions;
-        this.identifiers = identifiers;
+        this.guests = guests;
         byGuest = new PushThreads<>(subscriptions, PushLimits.BETWEEN, this::worker);
         byAccount =
                 new PushThreads<>(
@@ -51,15 +46,8 @@ public final class GuestPushSender implements LogReceiver {
                                                     byGuest.add(new Visit(account, it), changes));
                                     return false;
                                 });
-        subscribed =
-                new PushThreads<>(
-                        subscriptions,
-                        PushLimits.BETWEEN,
-                        guest ->
-                                names -> {
-                                    pushMailboxes(guest, names);
-                                    return false;
-                                });
+        var subscribed = Set.of(new SharedChange(SharedChange.MAILBOX, Optional.empty()));
+        guests.onNewSuffix((account, it) -> byGuest.add(new Visit(account, it), subscribed));
     }
 
     @Override
@@ -69,18 +57,19 @@ public final class GuestPushSender implements LogReceiver {
                 PushMark.GUESTS.lasts(last.after(), last.entry().time())
                         ? entries.stream().flatMap(SharedChange::of).collect(Collectors.toSet())
                         : Set.of();
-        Set<MailboxName> names =
+        boolean hasNewSuffix =
                 PushMark.OWN.lasts(last.after(), last.entry().time())
-                        ? entries.stream()
+                        && entries.stream()
                                 .flatMap(it -> subscribedBy(it.change()))
-                                .collect(Collectors.toSet())
-                        : Set.of();
-        if (changes.isEmpty() && names.isEmpty()) {
+                                .anyMatch(NamespaceNames::contain);
+        if (changes.isEmpty() && !hasNewSuffix) {
             return PushSender.NOTHING;
         }
         return (_, _) -> {
             byAccount.add(account, changes);
-            subscribed.add(account, names);
+            if (hasNewSuffix) {
+                var _ = guests.beginEntering(account);
+            }
         };
     }
 
@@ -89,24 +78,6 @@ public final class GuestPushSender implements LogReceiver {
             return Stream.of(it.name());
         }
         return change instanceof Change.Unsubscribed it ? Stream.of(it.name()) : Stream.empty();
-    }
-
-    private void pushMailboxes(AccountId guest, Set<MailboxName> names) {
-        var change = Set.of(new SharedChange(SharedChange.MAILBOX, Optional.empty()));
-        for (SharingRecords.Owner owner : identifiers.sharing(guest).owners()) {
-            String prefix = prefix(owner);
-            if (names.stream().anyMatch(it -> it.value().startsWith(prefix))) {
-                byGuest.add(new Visit(owner.account(), guest), change);
-            }
-        }
-    }
-
-    private static String prefix(SharingRecords.Owner owner) {
-        NamespaceNames names = NamespaceNames.STANDARD;
-        return (owner.isSharedAccount() ? names.shared() : names.otherUsers())
-                + MailboxName.SEPARATOR
-                + owner.login().value()
-                + MailboxName.SEPARATOR;
     }
 
     private PushThreads.Worker<SharedChange> worker(Visit visit) {
@@ -121,8 +92,7 @@ public final class GuestPushSender implements LogReceiver {
 
     /** Reads the guest's groups and rights each time, also for a retry. */
     private void push(Visit visit, Set<SharedChange> changes, OwedPushes owed) {
-        Groups.Sharing sharing = identifiers.sharing(visit.guest);
-        var guest = new Actor.Guest(visit.guest, sharing.groups());
+        Actor.Guest guest = guests.actor(visit.guest);
         Set<String> types =
                 changes.stream()
                         .filter(it -> it.concerns(guest))
@@ -135,29 +105,13 @@ public final class GuestPushSender implements LogReceiver {
             return;
         }
         AccountOwners owners = subscriptions.environment().owners();
-        Optional<String> prefix =
-                sharing.owners().stream()
-                        .filter(it -> it.account().equals(visit.account))
-                        .map(GuestPushSender::prefix)
-                        .findAny();
+
         Optional<EmailState> state = EmailViews.stateOf(owners.owner(visit.account), guest);
-        if (prefix.isEmpty() || state.isEmpty()) {
+        if (state.isEmpty()) {
             owed.clear();
             return;
         }
         owed.sendDue(
-                all,
-                type ->
-                        state.get()
-                                + (type.equals(SharedChange.MAILBOX)
-                                        ? suffix(owners.owner(visit.guest), prefix.get())
-                                        : ""));
-    }
-
-    private static String suffix(AccountOwner guest, String prefix) {
-        return HashedState.suffix(
-                guest.currentOutline().subscriptions().stream()
-                        .map(MailboxName::value)
-                        .filter(it -> it.startsWith(prefix)));
+                all, type -> state.get() + (type.equals(SharedChange.MAILBOX) ? visit.suffix : ""));
     }
 }

@@ -2,7 +2,6 @@ package io.culver.node.jmap.push;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Permissions;
@@ -11,16 +10,25 @@ import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.model.NamespaceNames;
 import io.culver.model.Right;
+import io.culver.model.email.HashedState;
+import io.culver.node.api.RecordJson;
 import io.culver.node.api.Table;
+import io.culver.node.walk.NodeJobs;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.JobOrder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,6 +47,15 @@ public final class PushGuests {
     private final PushSubscriptions subscriptions;
     private final PushEnvironment environment;
     private final AclIdentifiers identifiers;
+    private final NodeJobs jobs;
+
+    /**
+     * Enters a guest at the node of the shared account, so that no node loads the accounts of
+     * another.
+     */
+    private final AccountJob job;
+
+    private volatile BiConsumer<AccountId, Guest> suffixListener = (_, _) -> {};
     private final PushThreads<AccountId, CountDownLatch> entering;
 
     /**
@@ -52,21 +69,40 @@ public final class PushGuests {
                     .executor(Runnable::run)
                     .build();
 
-    public record Guest(String account, Instant until) {}
-
-    /** The row. */
-    public record Listed(List<Guest> guests) {
-        boolean has(AccountId guest, Instant until) {
-            String id = guest.toString();
-            return guests.stream()
-                    .anyMatch(it -> it.account.equals(id) && !it.until.isBefore(until));
+    /**
+     * An entry.
+     *
+     * @param suffix of their state of mailboxes, by {@link HashedState#suffix}
+     */
+    public record Guest(String account, Instant until, String suffix) {
+        AccountId id() {
+            return new AccountId(UUID.fromString(account));
         }
     }
 
-    public PushGuests(PushSubscriptions subscriptions, AclIdentifiers identifiers) {
+    /** The row. */
+    public record Listed(List<Guest> guests) {
+        Optional<Guest> find(Guest guest) {
+            return guests.stream().filter(it -> it.account.equals(guest.account)).findAny();
+        }
+    }
+
+    public PushGuests(PushSubscriptions subscriptions, AclIdentifiers identifiers, NodeJobs jobs) {
         this.subscriptions = subscriptions;
         this.identifiers = identifiers;
+        this.jobs = jobs;
         environment = subscriptions.environment();
+        job =
+                jobs.offer(
+                        new AccountJob(
+                                "push-guest",
+                                AccountJob.Kind.STORE,
+                                1,
+                                (order, _) ->
+                                        enterAt(
+                                                order.account(),
+                                                RecordJson.readResult(
+                                                        Guest.class, order.argument()))));
         entering =
                 new PushThreads<>(
                         subscriptions,
@@ -90,10 +126,12 @@ public final class PushGuests {
         return table(Table.sectionOf(SECTIONS, account));
     }
 
-    List<AccountId> of(AccountId account) {
-        return lasting(table(account).findIfSound(account.toString()))
-                .map(it -> new AccountId(UUID.fromString(it.account)))
-                .toList();
+    void onNewSuffix(BiConsumer<AccountId, Guest> listener) {
+        suffixListener = listener;
+    }
+
+    List<Guest> of(AccountId account) {
+        return lasting(table(account).findIfSound(account.toString())).toList();
     }
 
     private Stream<Guest> lasting(Optional<Listed> row) {
@@ -106,13 +144,20 @@ public final class PushGuests {
      * takes long, it goes on in the background.
      */
     public void enter(AccountId guest) {
-        var done = new CountDownLatch(1);
-        entering.add(guest, Set.of(done));
+
         try {
-            var _ = done.await(PushLimits.ENTERING.toMillis(), TimeUnit.MILLISECONDS);
+            var _ =
+                    beginEntering(guest)
+                            .await(PushLimits.ENTERING.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    CountDownLatch beginEntering(AccountId guest) {
+        var done = new CountDownLatch(1);
+        entering.add(guest, Set.of(done));
+        return done;
     }
 
     void enterAll(AccountId user) {
@@ -123,10 +168,18 @@ public final class PushGuests {
         if (until.isEmpty()) {
             return;
         }
-        Groups.Sharing sharing = identifiers.sharing(user);
-        for (SharingRecords.Owner it : sharing.owners()) {
+        List<SharingRecords.Owner> owners = identifiers.sharing(user).owners();
+        Collection<MailboxName> subscribed =
+                owners.isEmpty()
+                        ? List.of()
+                        : environment.owners().owner(user).currentOutline().subscriptions();
+        for (SharingRecords.Owner it : owners) {
+            var guest = new Guest(user.toString(), until.get(), suffix(it, subscribed));
             try {
-                enterAt(it.account(), new Actor.Guest(user, sharing.groups()), until.get());
+                jobs.run(
+                        job,
+                        new JobOrder(it.account(), Optional.empty(), RecordJson.write(guest)),
+                        _ -> {});
             } catch (MailException failure) {
                 log.atInfo()
                         .addKeyValue("account", it.account())
@@ -137,49 +190,69 @@ public final class PushGuests {
         }
     }
 
-    private void enterAt(AccountId account, Actor.Guest guest, Instant until) {
+    private static String suffix(SharingRecords.Owner owner, Collection<MailboxName> subscribed) {
+        NamespaceNames names = NamespaceNames.STANDARD;
+        String prefix =
+                (owner.isSharedAccount() ? names.shared() : names.otherUsers())
+                        + MailboxName.SEPARATOR
+                        + owner.login().value()
+                        + MailboxName.SEPARATOR;
+        return HashedState.suffix(
+                subscribed.stream().map(MailboxName::value).filter(it -> it.startsWith(prefix)));
+    }
+
+    private void enterAt(AccountId account, Guest guest) {
         Listed known = full.getIfPresent(account);
-        if (known != null && !known.has(guest.account(), Instant.MIN)) {
+        if (known != null && known.find(guest).isEmpty()) {
             return;
         }
         AccountOwner owner = environment.owners().owner(account);
         AccountState state = owner.currentOutline();
-        if (new Permissions(state, guest).hasAnywhere(Right.READ)
-                && add(account, guest.account(), until)
-                && !PushMark.GUESTS.lasts(state, until)) {
+        if (new Permissions(state, actor(guest.id())).hasAnywhere(Right.READ)
+                && add(account, guest)
+                && !PushMark.GUESTS.lasts(state, guest.until)) {
             PushMark.GUESTS.set(owner, subscriptions.now());
         }
     }
 
-    /** Returns false if there is no room. Writes at most once a day for a guest. */
-    private boolean add(AccountId account, AccountId guest, Instant until) {
-        if (table(account)
-                .findIfSound(account.toString())
-                .filter(it -> it.has(guest, until))
-                .isPresent()) {
-            return true;
-        }
-        var _ = table(account).deleteIfDamaged(account.toString()); // guests enter again
-        Listed after =
-                table(account)
-                        .update(account.toString(), row -> Optional.of(with(row, guest.toString())))
-                        .orElseThrow();
-        if (after.has(guest, Instant.MIN)) {
-            return true;
-        }
-        full.put(account, after);
-        log.atWarn()
-                .addKeyValue("account", account)
-                .addKeyValue("limit", PushLimits.GUESTS)
-                .log("Too many guests want Web Push; further ones get none for this account");
-        return false;
+    /** Reads their groups. */
+    Actor.Guest actor(AccountId guest) {
+        return new Actor.Guest(guest, identifiers.groups().of(guest));
     }
 
-    private Listed with(Optional<Listed> row, String guest) {
-        var added = new Guest(guest, subscriptions.now().plus(PushLimits.MARKED));
+    /** Returns false if there is no room. Writes once a day for a guest, and for a new suffix. */
+    private boolean add(AccountId account, Guest guest) {
+        Table<Listed> table = table(account);
+        Optional<Guest> before =
+                table.findIfSound(account.toString()).flatMap(it -> it.find(guest));
+        boolean hasNewSuffix = before.filter(it -> !it.suffix.equals(guest.suffix)).isPresent();
+        if (!hasNewSuffix && before.filter(it -> !it.until.isBefore(guest.until)).isPresent()) {
+            return true;
+        }
+        var _ = table.deleteIfDamaged(account.toString()); // guests enter again
+        Listed after =
+                table.update(account.toString(), row -> Optional.of(with(row, guest)))
+                        .orElseThrow();
+        if (after.find(guest).isEmpty()) {
+            full.put(account, after);
+            log.atWarn()
+                    .addKeyValue("account", account)
+                    .addKeyValue("limit", PushLimits.GUESTS)
+                    .log("Too many guests want Web Push; further ones get none for this account");
+            return false;
+        }
+        if (hasNewSuffix) {
+            suffixListener.accept(account, guest);
+        }
+        return true;
+    }
+
+    private Listed with(Optional<Listed> row, Guest guest) {
+        var added =
+                new Guest(guest.account, subscriptions.now().plus(PushLimits.MARKED), guest.suffix);
         return new Listed(
                 Stream.concat(
-                                lasting(row).filter(it -> !it.account.equals(guest)),
+                                lasting(row).filter(it -> !it.account.equals(guest.account)),
                                 Stream.of(added))
                         .limit(PushLimits.GUESTS)
                         .toList());

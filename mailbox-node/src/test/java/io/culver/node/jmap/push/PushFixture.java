@@ -15,6 +15,7 @@ import io.culver.model.login.Identity;
 import io.culver.node.account.TestNode;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.event.Webhooks;
+import io.culver.node.walk.WalkTopic;
 import io.culver.testkit.ManualClock;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
@@ -23,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,7 +52,11 @@ abstract class PushFixture {
     void start(@TempDir Path data) throws IOException {
         node = new TestNode(data, store, clock);
         subscriptions = subscriptionsIn(store.accounts().registry());
-        guests = new PushGuests(subscriptions, node.core().mail().identifiers());
+        guests =
+                new PushGuests(
+                        subscriptions,
+                        node.core().mail().identifiers(),
+                        WalkTopic.of(node.core(), Optional.empty()).accounts().jobs());
     }
 
     PushSubscriptions subscriptionsIn(Registry registry) {

@@ -56,6 +56,10 @@ class PushGuestsTest extends PushFixture {
         share(node, Right.LOOKUP, Right.READ);
     }
 
+    private List<AccountId> listed() {
+        return guests.of(news).stream().map(PushGuests.Guest::id).toList();
+    }
+
     private ModSeq lastChange() {
         return node.core().mail().owners().lastChange(news);
     }
@@ -71,10 +75,11 @@ class PushGuestsTest extends PushFixture {
             long before = lastChange().value();
             all.forEach(guests::enterAll);
             assertEquals(before + 1, lastChange().value());
-            assertEquals(all.subList(0, PushLimits.GUESTS), guests.of(news));
+            assertEquals(all.subList(0, PushLimits.GUESTS), listed());
             share(other, Right.LOOKUP, Right.READ);
             eventually(() -> pushes(other, "refused") == PushLimits.GUESTS);
             assertEquals(0, pushes(other, "dropped"));
+            assertEquals(List.of(news), other.core().mail().owners().recentlyUsed());
         }
     }
 
@@ -102,7 +107,7 @@ class PushGuestsTest extends PushFixture {
         share(node);
         guests.enterAll(subscriber("bob").account());
         assertEquals(before + 1, lastChange().value());
-        assertEquals(List.of(), guests.of(news));
+        assertEquals(List.of(), listed());
     }
 
     @Test
@@ -117,8 +122,8 @@ class PushGuestsTest extends PushFixture {
                                         Octets.wrap(new byte[] {'{'}))));
         AccountId bob = subscriber("bob").account();
         guests.enterAll(bob);
-        assertEquals(List.of(bob), guests.of(news));
+        assertEquals(List.of(bob), listed());
         node.accounts().deletion().deleteNow(new LoginName("news"));
-        assertEquals(List.of(), guests.of(news));
+        assertEquals(List.of(), listed());
     }
 }
