@@ -97,10 +97,18 @@ final class RingChanges {
         restart(context.any(cluster.mailboxes()));
         Priority.usual(node.await(Members.PATIENCE));
         Members.awaitRing(ring.nodes());
-        Members.await(
-                List.of(node),
-                "a commit",
-                it -> it.conditionalWrites() > 0 || context.load().isOver());
+        long before = context.load().changes();
+        try {
+            Members.await(
+                    List.of(node),
+                    "a commit",
+                    it -> it.conditionalWrites() > 0 || context.load().isOver());
+        } catch (IOException e) {
+            throw new IOException(
+                    "%d changes were acknowledged while the new node coordinated none"
+                            .formatted(context.load().changes() - before),
+                    e);
+        }
         return ring.name(node) + ", " + streamed(Members.streamedTo(List.of(node)));
     }
 

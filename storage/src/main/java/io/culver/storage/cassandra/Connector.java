@@ -6,6 +6,7 @@ import com.datastax.oss.driver.api.core.ProtocolVersion;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
 import com.datastax.oss.driver.api.core.metadata.NodeStateListener;
+import com.datastax.oss.driver.internal.core.context.InternalDriverContext;
 import com.datastax.oss.driver.internal.core.session.throttling.ConcurrencyLimitingRequestThrottler;
 import com.datastax.oss.driver.internal.core.specex.NoSpeculativeExecutionPolicy;
 import java.time.Duration;
@@ -56,6 +57,13 @@ final class Connector {
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);
 
     /**
+     * How often the list of nodes is read. The driver (4.19.3) follows only events. If it hears of
+     * a replacement, but not that the dead node is gone, it keeps its old token map and routes
+     * nothing to the new node.
+     */
+    private static final Duration NODE_REFRESH = Duration.ofSeconds(30);
+
+    /**
      * In protocol version 5, a timeout of a conditional write also reports the number of
      * contentions. The driver (4.19.3) does not read that field, misinterprets it as the next
      * response and drops the connection, with the responses to all other requests.
@@ -82,7 +90,20 @@ final class Connector {
      * @param nodes is notified when nodes come up or go down
      */
     CqlSession connectToKeyspace(NodeStateListener nodes) {
-        return connect(builder(true).withKeyspace(config.keyspace()).addNodeStateListener(nodes));
+        CqlSession session =
+                connect(builder(true).withKeyspace(config.keyspace()).addNodeStateListener(nodes));
+        var driver = (InternalDriverContext) session.getContext();
+        long period = NODE_REFRESH.toSeconds();
+        // This executor ends with the session.
+        var _ =
+                driver.getNettyOptions()
+                        .adminEventExecutorGroup()
+                        .scheduleWithFixedDelay(
+                                driver.getMetadataManager()::refreshNodes,
+                                period,
+                                period,
+                                TimeUnit.SECONDS);
+        return session;
     }
 
     private CqlSessionBuilder builder(boolean isFollowingSchema) {
