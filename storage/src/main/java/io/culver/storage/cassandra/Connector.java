@@ -12,6 +12,7 @@ import com.datastax.oss.driver.internal.core.specex.NoSpeculativeExecutionPolicy
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -95,14 +96,13 @@ final class Connector {
         var driver = (InternalDriverContext) session.getContext();
         long period = NODE_REFRESH.toSeconds();
         // This executor ends with the session.
+        ScheduledExecutorService executor = driver.getNettyOptions().adminEventExecutorGroup();
         var _ =
-                driver.getNettyOptions()
-                        .adminEventExecutorGroup()
-                        .scheduleWithFixedDelay(
-                                driver.getMetadataManager()::refreshNodes,
-                                period,
-                                period,
-                                TimeUnit.SECONDS);
+                executor.scheduleWithFixedDelay(
+                        driver.getMetadataManager()::refreshNodes,
+                        period,
+                        period,
+                        TimeUnit.SECONDS);
         return session;
     }
 
