@@ -130,6 +130,8 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
             throw SetError.invalid("expires", "It is in the past");
         }
         calls.requireUsable(target);
+        var _ = calls.key().publicKey(); // creates the key, without which PushExpiry erases nothing
+
         var push =
                 new StoredPush(
                         bounded(login, "P" + secret(), given),
