@@ -15,6 +15,8 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
 /**
  * Shows that this node still works on its tasks, and finds nodes that do not. A node counts as
  * silent if its row has not changed for a time, so the clocks of nodes need not agree. For one
- * thread, except {@link #isValid}, {@link #node} and {@link #ofUsers}.
+ * thread, except {@link #node} and {@link #ofUsers}.
  */
 public final class Heartbeats {
     /**
@@ -44,6 +46,9 @@ public final class Heartbeats {
     private boolean isFirstLook = true;
     private long count;
     private volatile Instant renewed = Instant.EPOCH;
+
+    /** How often a renewal came too late. */
+    private final AtomicLong lapses = new AtomicLong();
 
     Heartbeats(Registry registry, Path data, Clock clock, RandomGenerator random) {
         this.beats = new Table<>(registry, "task-node", Beat.class);
@@ -78,12 +83,23 @@ public final class Heartbeats {
         if (Duration.between(renewed, now).abs().compareTo(TaskLimits.ROUND) >= 0) {
             var beat = new Beat(++count, Optional.of(ofUsers));
             var _ = beats.update(node(), _ -> Optional.of(beat));
+            if (!isValid()) {
+                lapses.incrementAndGet();
+            }
             renewed = now;
         }
     }
 
-    /** Whether no other node can have taken this one's tasks. */
-    boolean isValid() {
+    /**
+     * Tells any thread whether a claim that is made now still holds. A late renewal does not revive
+     * it.
+     */
+    BooleanSupplier claim() {
+        long before = lapses.get();
+        return () -> isValid() && lapses.get() == before;
+    }
+
+    private boolean isValid() {
         return clock.instant().isBefore(renewed.plus(TaskLimits.CLAIM));
     }
 

@@ -256,7 +256,7 @@ final class TaskRunner implements AutoCloseable {
         if (row.isEmpty() || row.get().state().hasEnded()) {
             ends.dequeue(seen.request().account(), number);
         } else if (row.get().isHeldBy(claim)) {
-            var run = new Run(mine.get(), row.get(), rows, ends, heartbeats::isValid, environment);
+            var run = new Run(mine.get(), row.get(), rows, ends, heartbeats.claim(), environment);
             runs.put(number, run);
             run.start(this::wake);
         }

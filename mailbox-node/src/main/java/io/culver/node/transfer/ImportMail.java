@@ -1,5 +1,6 @@
 package io.culver.node.transfer;
 
+import io.culver.mailbox.domain.Request;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
@@ -206,6 +207,10 @@ public record ImportMail(
     @Override
     public Imported run(Call<TransferTopic> on, Consumer<Imported> progress) {
         AccountId id = on.accounts().find(account);
+        if (on.task().isContinued() && !keepUids) {
+            // A commit that the earlier node has already decided must lose against this one.
+            on.topic().owners().owner(id).executeAll(List.of(new Request.ReserveEmailIds(1)));
+        }
         MailboxName root = mailbox.orElse(MailboxName.INBOX);
         return file.isPresent()
                 ? new FileImport(on, id, root, nameCharset.map(Charset::forName))

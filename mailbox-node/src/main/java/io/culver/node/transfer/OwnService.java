@@ -1,5 +1,6 @@
 package io.culver.node.transfer;
 
+import io.culver.mailbox.owner.CallClaim;
 import io.culver.node.api.Call;
 import io.culver.node.api.Continuation;
 import io.culver.proto.trust.OriginHeader;
@@ -11,11 +12,13 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.ForwardingClientCall;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 
 /**
- * Connects a transfer to its own node. Once its task may run elsewhere, calls are cancelled, so
- * that messages which it had read before a long pause are not stored a second time.
+ * Connects a transfer to its own node. Once its task may run elsewhere, calls are cancelled and
+ * their changes refused, so that messages which it had read before a long pause are not stored a
+ * second time.
  */
 record OwnService(Continuation task) implements ClientInterceptor {
     static ServiceConnection of(Call<TransferTopic> on) {
@@ -31,6 +34,14 @@ record OwnService(Continuation task) implements ClientInterceptor {
             MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         return new ForwardingClientCall.SimpleForwardingClientCall<>(
                 next.newCall(method, options)) {
+            @Override
+            public void start(ClientCall.Listener<R> listener, Metadata headers) {
+                if (OriginHeader.belongsTo(method)) {
+                    CallClaim.put(task::hasLostClaim, headers);
+                }
+                super.start(listener, headers);
+            }
+
             @Override
             public void sendMessage(Q message) {
                 if (goesOn()) {

@@ -6,6 +6,7 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.node.api.Commands;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.StoredFiles;
@@ -34,6 +35,7 @@ public record TransferTopic(
         Clock clock,
         RandomGenerator random,
         AllAccounts all,
+        AccountOwners owners,
         List<BindableService> operatorServices)
         implements Topic {
     public static final Commands<TransferTopic> COMMANDS =
@@ -71,6 +73,7 @@ public record TransferTopic(
                 core.node().clock(),
                 core.node().random(),
                 all,
+                core.mail().owners(),
                 services(core));
     }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -44,6 +45,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -124,11 +126,7 @@ class ImportTasksTest extends TaskFixture {
         assertFalse(result.toString().contains(folder.toString()), result::toString);
 
         pause.resumed.release();
-        eventually(() -> {
-            try (Stream<Path> left = Files.list(folder.resolve("first/scratch"))) {
-                return left.findAny().isEmpty();
-            }
-        });
+        awaitEndOnFirstNode();
         assertEquals(30, messages(node("third")));
     }
 
@@ -253,5 +251,96 @@ class ImportTasksTest extends TaskFixture {
             server.configureBlocking(false);
             assertEquals(null, server.accept(), "nothing has connected");
         }
+    }
+
+    private long beginLastFolder(TaskNode node) throws IOException {
+        node.user(ADA);
+        byte[] mail = "Subject: last\r\n\r\nText\r\n".getBytes(StandardCharsets.US_ASCII);
+        long task =
+                node.start(
+                        OPERATOR,
+                        ImportMail.of(
+                                ACCOUNT,
+                                new MailboxName("zlast"),
+                                node.upload("mail.eml", mail),
+                                Optional.empty()));
+        node.round();
+        return task;
+    }
+
+    private void awaitEndOnFirstNode() {
+        eventually(() -> {
+            try (Stream<Path> left = Files.list(folder.resolve("first/scratch"))) {
+                return left.findAny().isEmpty();
+            }
+        });
+    }
+
+    @Test
+    void aBatchThatWasUploadedBeforeATakeoverIsNotCommitted() throws IOException {
+        var resumed = new Semaphore(0);
+        TaskNode first =
+                node(
+                        "first",
+                        new ClientInterceptor() {
+                            @Override
+                            public <Q, R> ClientCall<Q, R> interceptCall(
+                                    MethodDescriptor<Q, R> method,
+                                    CallOptions options,
+                                    Channel next) {
+                                return new ForwardingClientCall.SimpleForwardingClientCall<>(
+                                        next.newCall(method, options)) {
+                                    @Override
+                                    public void halfClose() {
+                                        if (method.getFullMethodName().endsWith("/Import")) {
+                                            resumed.acquireUninterruptibly();
+                                        }
+                                        super.halfClose();
+                                    }
+                                };
+                            }
+                        });
+        long task = beginLastFolder(first);
+        eventually(resumed::hasQueuedThreads);
+        TaskNode second = node("second");
+        takeOver(second);
+        assertEquals(TaskState.DONE, second.finish(task).state());
+
+        resumed.release();
+        awaitEndOnFirstNode();
+        stop(first);
+        assertEquals(1, messages(second));
+    }
+
+    /** The first node wakes up when the second has compared the mailbox, but added nothing. */
+    @Test
+    void aCommitThatWasDecidedBeforeATakeoverLoses() throws IOException {
+        var resumed = new Semaphore(0);
+        var ended = new CompletableFuture<Boolean>();
+        TaskNode first = node("first");
+        first.service
+                .hooks()
+                .onCommit((_, entries) -> {
+                    if (entries.stream()
+                            .noneMatch(it -> it.change() instanceof Change.MessagesAppended)) {
+                        return (_, _) -> {};
+                    }
+                    resumed.acquireUninterruptibly();
+                    return (_, isAppended) -> ended.complete(isAppended);
+                });
+        long task = beginLastFolder(first);
+        eventually(resumed::hasQueuedThreads);
+        var pause = new Pause();
+        TaskNode second = node("second", pause);
+        takeOver(second);
+        eventually(pause.resumed::hasQueuedThreads);
+
+        resumed.release();
+        boolean isAppended = ended.join();
+        pause.resumed.release();
+        assertEquals(TaskState.DONE, second.finish(task).state());
+        awaitEndOnFirstNode();
+        assertEquals(1, messages(second));
+        assertFalse(isAppended);
     }
 }

@@ -2,6 +2,7 @@ package io.culver.node.task;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
@@ -13,6 +14,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** Tasks outlast their nodes. */
@@ -170,5 +173,20 @@ class TaskNodesTest extends TaskFixture {
                         Optional.of(MailError.OVER_QUOTA),
                         Optional.of("no \"room\"")),
                 List.of(failed.state(), failed.error(), failed.reason()));
+    }
+
+    @Test
+    void aLateRenewalDoesNotReviveAClaim() {
+        var beats = new Heartbeats(store.accounts().registry(), folder, clock, new Random(1));
+        var none = new OpenTasks(0, 0);
+        beats.renew(none);
+        BooleanSupplier holds = beats.claim();
+        clock.advance(TaskLimits.CLAIM.minusSeconds(1));
+        beats.renew(none);
+        assertTrue(holds.getAsBoolean());
+        clock.advance(TaskLimits.CLAIM);
+        beats.renew(none);
+        assertFalse(holds.getAsBoolean());
+        assertTrue(beats.claim().getAsBoolean());
     }
 }

@@ -3,6 +3,7 @@ package io.culver.mailbox.grpc;
 import io.culver.accounts.access.Grant;
 import io.culver.accounts.session.Grants;
 import io.culver.mailbox.limits.OriginLimits;
+import io.culver.mailbox.owner.CallClaim;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.Octets;
 import io.culver.model.Origin;
@@ -33,7 +34,8 @@ public final class OriginInterceptor implements ServerInterceptor {
                             OriginHeader.read(headers) instanceof Origin.Operator named
                                     ? named
                                     : new Origin.Operator();
-                    return Contexts.interceptCall(CallOrigin.of(origin), call, headers, next);
+                    return Contexts.interceptCall(
+                            CallClaim.addTo(CallOrigin.of(origin), headers), call, headers, next);
                 }
             };
 

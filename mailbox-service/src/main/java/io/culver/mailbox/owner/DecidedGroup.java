@@ -92,6 +92,7 @@ final class DecidedGroup {
             return false; // a plan may need a whole commit
         }
         try {
+            pending.requireClaim();
             Answer answer = add(pending, pending.attempt(), pending.request(), pending.request());
             if (pending.request() instanceof Request.Planned it) {
                 var open = new Planning(pending);

@@ -12,6 +12,7 @@ import io.opentelemetry.context.Context;
 import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** A request and its result, for which the caller waits. */
@@ -23,6 +24,7 @@ final class PendingRequest {
     private final Actor actor;
     private final Request request;
     private final Origin origin;
+    private final BooleanSupplier hasLostClaim;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -35,6 +37,14 @@ final class PendingRequest {
         this.request = request;
         // Reserved ids serve all sessions, and the one that needs them may change nothing.
         origin = request instanceof Request.ReserveEmailIds ? Origin.UNKNOWN : CallOrigin.current();
+        hasLostClaim = CallClaim.lossOf(request);
+    }
+
+    /** See {@link CallClaim}. */
+    void requireClaim() {
+        if (hasLostClaim.getAsBoolean()) {
+            throw new MailException(MailError.UNAVAILABLE, "Another node continues the task");
+        }
     }
 
     Attempt attempt() {
