@@ -11,23 +11,19 @@ import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
-import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Prints the end of the log of {@code .ci/run}: where the time went, and which proofs were left
- * out. It is run as source, so it can use nothing but the JDK.
+ * Prints the end of the log of {@code .ci/run}: where the time went. It is run as source, so it can
+ * use nothing but the JDK.
  */
 public final class TestTimes {
     private static final int SLOWEST = 20;
     private static final int README_SECONDS = 10;
     private static final String README = "readme";
 
-    /** The reason that {@code ProofSchedule} gives. */
-    private static final String LEFT_OUT = "left out for lack of time";
-
     /** The run of one test class in one step of {@code .ci/run}. */
-    private record Run(String step, String name, double seconds, boolean isLeftOut) {
+    private record Run(String step, String name, double seconds) {
         String line() {
             return String.format(Locale.ROOT, "%6.0f s  %s (%s)", seconds, name, step);
         }
@@ -53,12 +49,6 @@ public final class TestTimes {
             }
         }
         runs.sort(Comparator.comparingDouble(Run::seconds).reversed());
-        section(
-                lines,
-                "Proofs that were left out, as they could have ended after minute 70:",
-                runs.stream()
-                        .filter(Run::isLeftOut)
-                        .map(it -> "          %s: .ci/run %s".formatted(it.name(), it.step())));
         section(lines, "The slowest test classes:", runs.stream().limit(SLOWEST).map(Run::line));
         section(
                 lines,
@@ -80,16 +70,8 @@ public final class TestTimes {
                         .newDocumentBuilder()
                         .parse(file.toFile())
                         .getDocumentElement();
-        NodeList skipped = suite.getElementsByTagName("skipped");
-        boolean isLeftOut = false;
-        for (int i = 0; i < skipped.getLength(); i++) {
-            isLeftOut |= ((Element) skipped.item(i)).getAttribute("message").equals(LEFT_OUT);
-        }
         return new Run(
-                step,
-                suite.getAttribute("name"),
-                Double.parseDouble(suite.getAttribute("time")),
-                isLeftOut);
+                step, suite.getAttribute("name"), Double.parseDouble(suite.getAttribute("time")));
     }
 
     private static void section(List<String> lines, String title, Stream<String> entries) {

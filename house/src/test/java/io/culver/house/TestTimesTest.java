@@ -14,23 +14,17 @@ class TestTimesTest {
     @TempDir private Path reports;
 
     @Test
-    void namesWhatIsSlowAndWhatWasLeftOut() throws IOException {
+    void namesWhatIsSlow() throws IOException {
         write("readme", "Quick", 10, "");
         write("readme", "Growing", 11.2, "");
         write("slow", "Growing", 1200, "");
-        write("storms", "Late", 0, "<skipped message='left out for lack of time'/>");
-        write("storms", "Other", 0, "<skipped message='in another group of proofs'/>");
 
         assertEquals(
                 """
-                Proofs that were left out, as they could have ended after minute 70:
-                          Late: .ci/run storms
                 The slowest test classes:
                   1200 s  Growing (slow)
                     11 s  Growing (readme)
                     10 s  Quick (readme)
-                     0 s  Late (storms)
-                     0 s  Other (storms)
                 Above ten seconds in ./mvnw verify; make them faster, or tag them "slow":
                     11 s  Growing (readme)\
                 """,

@@ -135,7 +135,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.STORMS, minutes = 1)
+    @Proof(group = ProofGroup.CRASHES, minutes = 1)
     void manyDamagedFilesAreHarmlessOrNamed() throws IOException {
         damage(
                 Integer.getInteger("damage.files", ProofSize.of(30, 200)),

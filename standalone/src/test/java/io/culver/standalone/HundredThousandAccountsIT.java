@@ -5,7 +5,7 @@ import io.culver.testkit.proof.ProofGroup;
 import io.culver.testkit.proof.ProofSize;
 
 /** The same bounds hold with more accounts. */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof(group = ProofGroup.LARGE, minutes = 2)
 class HundredThousandAccountsIT extends ManyAccountsTest {
     @Override
     int accounts() {

@@ -191,7 +191,7 @@ class ImportTest {
 
     /** The heap has room for a message of 100 MB, but not for two, nor for one of 240 MB. */
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.LARGE, minutes = 2)
     void needsALargeMessageOnceInMemoryAndSaysIfThatIsTooMuch() throws Exception {
         Path service = data.resolve("service");
         Path file = data.resolve("large.mbox");

@@ -249,7 +249,7 @@ class OldMailTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.LARGE, minutes = 2)
     void aBucketThatHangsDelaysNoNewMail() throws Exception {
         List<byte[]> all = IntStream.rangeClosed(1, 40).mapToObj(it -> mail(it, 300_000)).toList();
         try (BucketServer server = serve(Map.of());

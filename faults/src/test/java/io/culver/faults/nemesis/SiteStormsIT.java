@@ -30,21 +30,21 @@ class SiteStormsIT {
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.CLIENTS, minutes = 8)
+    @Proof(group = ProofGroup.STANDBY, minutes = 8)
     void switchesToCassandraAndBackWithAKillInEachStep() {
         System.out.println(assertDoesNotThrow(() -> storms().planned(true)));
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.STORMS, minutes = 3)
+    @Proof(group = ProofGroup.STANDBY, minutes = 3)
     void losesNothingWhileBothSitesServe() {
         System.out.println(assertDoesNotThrow(() -> storms().forced(false)));
     }
 
     @Test
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
-    @Proof(group = ProofGroup.CLIENTS, minutes = 6)
+    @Proof(group = ProofGroup.STANDBY, minutes = 6)
     void losesNothingWhileTwoClustersServe() {
         System.out.println(assertDoesNotThrow(() -> storms().forced(true)));
     }

@@ -62,7 +62,7 @@ class UpgradeIT {
 
     @ParameterizedTest
     @MethodSource("olderVersions")
-    @Proof(group = ProofGroup.VERSIONS, minutes = 10)
+    @Proof(group = ProofGroup.UPGRADES, minutes = 15)
     void clientsOfBothVersionsSeeTheSame(EarlierVersion version) throws Exception {
         List<String> earlier = List.of("mailbox 1", "search 1", "frontend-imap 1");
         Queue<Event> history = new ConcurrentLinkedQueue<>();
@@ -76,7 +76,7 @@ class UpgradeIT {
     /** In the order of docs/operating/upgrading.md: mailbox nodes, search nodes, front ends. */
     @ParameterizedTest
     @MethodSource("olderVersions")
-    @Proof(group = ProofGroup.VERSIONS, minutes = 10)
+    @Proof(group = ProofGroup.UPGRADES, minutes = 15)
     void aRollingUpgradeRefusesNothing(EarlierVersion version) throws Exception {
         List<String> all =
                 Stream.of("mailbox", "search", "frontend-imap")

@@ -92,7 +92,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.LARGE, minutes = 2)
     void addsAllButThreeWrongLinesInFiftyThousand() throws IOException {
         StoredFile file = lines(50_000);
 
@@ -272,7 +272,7 @@ class FilesOfAccountsTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.LARGE, minutes = 2)
     void continuesBeyondTheNamesAndDomainsThatItRemembers() throws IOException {
         int count = AccountFileLimits.REMEMBERED / 50 + 200;
         int domains = AccountFileLimits.REMEMBERED + 2;

@@ -304,7 +304,7 @@ class ReceiversTest {
     }
 
     @Test
-    @Proof(group = ProofGroup.CLIENTS, minutes = 2)
+    @Proof(group = ProofGroup.LARGE, minutes = 2)
     void accountsThatFindNoRoomInMemoryAreListedLater() throws Exception {
         int count = ReceiverLimits.WAITING_ACCOUNTS + 100;
         var _ = node.addCalled("panel", "", server);

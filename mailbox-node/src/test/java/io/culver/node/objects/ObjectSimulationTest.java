@@ -96,7 +96,7 @@ class ObjectSimulationTest {
         return events;
     }
 
-    @Proof(group = ProofGroup.STORMS, minutes = 1)
+    @Proof(group = ProofGroup.CRASHES, minutes = 1)
     @ParameterizedTest
     @CsvSource({
         "VERIFIED_AT_ONCE, mail is lost",

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other users of the machine cannot read the mail of a backup while an account is packed. */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 2)
+@Proof(group = ProofGroup.BACKUPS, minutes = 2)
 class TemporaryCassandraIT {
     @TempDir private Path folder;
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client from OpenAPI Generator. The script fetches the generator and Python's packages. */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof(group = ProofGroup.HTTP, minutes = 2)
 class GeneratedClientIT {
     @Test
     void addsAnAccountSetsItsQuotaAndRestoresAMailbox(@TempDir Path folder)

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each argument of each route in turn has a value that no program would send on purpose. */
-@Proof(group = ProofGroup.CLIENTS, minutes = 2)
+@Proof(group = ProofGroup.HTTP, minutes = 2)
 class OddArgumentsTest {
     private static final List<Object> TEXTS =
             List.of("", "a\0\r\n\ud800", "9".repeat(18), "\u4e00".repeat(1500));

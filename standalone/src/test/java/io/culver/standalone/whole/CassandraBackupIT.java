@@ -51,7 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the part of docs/operating/backup.md for clusters word for word, and with bad input. Two
  * accounts have their mail in a bucket.
  */
-@Proof(group = ProofGroup.CASSANDRA, minutes = 11)
+@Proof(group = ProofGroup.BACKUPS, minutes = 11)
 class CassandraBackupIT {
     private static final List<String> LOGINS = List.of("ada", "bob", "cy", "dee", "eve", "fay");
     private static final List<String> MAILBOXES = List.of("INBOX", "Archive");

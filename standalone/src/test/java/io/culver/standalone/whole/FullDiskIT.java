@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * A full disk: acknowledged messages stay, others are refused with a clear answer, and the server
  * continues when there is room again. Mounts a small file system, which only root may do.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 2)
+@Proof(group = ProofGroup.CRASHES, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT)
 class FullDiskIT {
     private static final int DISK_MEBIBYTES = 160;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * round starts the node with an empty disk, so that it restores the index from its copy in the
  * mailbox service. {@code -Dsearch.kills=100} sets the number of kills. Fault F3, invariant I18.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 2)
+@Proof(group = ProofGroup.CRASHES, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT)
 class KillSearchIT {
     private static final int KILLS = Integer.getInteger("search.kills", 3);

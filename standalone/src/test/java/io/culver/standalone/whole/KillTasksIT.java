@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Interrupts a node in the middle of an import. Afterwards each message is there once. */
-@Proof(group = ProofGroup.STORMS, minutes = 4)
+@Proof(group = ProofGroup.CRASHES, minutes = 4)
 class KillTasksIT {
     private static final LoginName ACCOUNT = new LoginName(CulverProcess.ACCOUNT);
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Wrong passwords are delayed in clusters whose processes run different versions. */
-@Proof(group = ProofGroup.VERSIONS, minutes = 8)
+@Proof(group = ProofGroup.MIXED, minutes = 9)
 @Timeout(600)
 class MixedLoginsIT {
     private static final String FAILED = "NO [AUTHENTICATIONFAILED]";

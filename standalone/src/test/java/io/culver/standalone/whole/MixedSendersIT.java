@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An MTA's questions and restricted app passwords, with a mailbox node of version 0.2. */
-@Proof(group = ProofGroup.VERSIONS, minutes = 6)
+@Proof(group = ProofGroup.MIXED, minutes = 6)
 @Timeout(900)
 class MixedSendersIT {
     @TempDir private Path folder;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Thunderbird, mbsync and getmail across a forced promotion that loses the last mail, and across
  * its rescue.
  */
-@Proof(group = ProofGroup.CLIENTS, minutes = 3)
+@Proof(group = ProofGroup.STANDBY, minutes = 3)
 class PromotedClientsIT {
     private static final int OLD = 30;
     private static final int SKIPPED = 77;

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * stopped, and while the node that took over is killed. Every answer must be complete, and none may
  * take long. Fault F3, invariant I18.
  */
-@Proof(group = ProofGroup.STORMS, minutes = 2)
+@Proof(group = ProofGroup.CRASHES, minutes = 2)
 @Execution(ExecutionMode.CONCURRENT)
 class SearchNodesIT {
     private static final int NODES = 3;

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs each service with an earlier version of the services that it calls and that call it. The
  * front end must match the transcripts of its own version, which use all calls between services.
  */
-@Proof(group = ProofGroup.VERSIONS, minutes = 20)
+@Proof(group = ProofGroup.VERSIONS, minutes = 26)
 @ParameterizedClass
 @EnumSource(EarlierVersion.class)
 class VersionsIT {

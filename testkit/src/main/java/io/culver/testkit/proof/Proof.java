@@ -15,6 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 public @interface Proof {
     ProofGroup group();
 
-    /** How long it can take at its smallest size on two slow cores. It does not fail for that. */
+    /**
+     * How long it can take at its smallest size on two slow cores. It counts against the budget of
+     * its group; the proof does not fail if it takes longer.
+     */
     int minutes();
 }

@@ -1,19 +1,46 @@
 package io.culver.testkit.proof;
 
-/** {@code .ci/run} takes the first of these each time, and one of the other four. */
+/**
+ * Proofs that run together. {@code .ci/run} takes the first group each time. The others take turns,
+ * and {@code .ci/groups} says which changes choose them. A house rule keeps each within its budget.
+ */
 public enum ProofGroup {
     /** A cluster, and an upgrade from the last release. */
     ALWAYS,
 
-    /** Processes, disks and receivers fail under load. */
+    /** Nodes, disks and buckets fail under load; mutants. */
     STORMS,
 
-    /** Earlier versions run beside this one. */
+    /** Processes are killed while they deliver, index or run tasks; damaged and full disks. */
+    CRASHES,
+
+    /** Two sites switch, fail, and are upgraded. */
+    STANDBY,
+
+    /** Storms on clusters that are upgraded from the older releases. */
+    UPGRADES,
+
+    /** The transcripts and commands, with services of two versions. */
     VERSIONS,
 
-    /** Cassandra, its backups, and nodes that find each other. */
+    /** Logins and sessions in a cluster of two versions. */
+    MIXED,
+
+    /** What an earlier version would misread is refused. */
+    OLDEST,
+
+    /** Cassandra, and nodes that find each other. */
     CASSANDRA,
 
-    /** Other programs use Culver, and accounts are large. */
-    CLIENTS
+    /** Backups of Cassandra. */
+    BACKUPS,
+
+    /** The API, the console and JMAP, also for hostile callers. */
+    HTTP,
+
+    /** Other programs use Culver. */
+    CLIENTS,
+
+    /** Large accounts, and many of them. */
+    LARGE
 }
