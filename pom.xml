@@ -744,6 +744,36 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
           <version>3.2.0</version>
+          <!-- For the modules that are programs. The file "built" tells .mvn/build.sh that their jars are complete. -->
+          <executions>
+            <execution>
+              <id>incomplete</id>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <phase>prepare-package</phase>
+              <configuration>
+                <target>
+                  <delete file="${project.build.directory}/built" quiet="true"/>
+                  <!-- Libraries of earlier versions must not stay, and none that a process has open may be overwritten. -->
+                  <delete dir="${project.build.directory}/lib" quiet="true"/>
+                  <delete dir="${project.build.directory}/native" quiet="true"/>
+                </target>
+              </configuration>
+            </execution>
+            <execution>
+              <id>complete</id>
+              <goals>
+                <goal>run</goal>
+              </goals>
+              <phase>package</phase>
+              <configuration>
+                <target>
+                  <touch file="${project.build.directory}/built" verbose="false"/>
+                </target>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -849,6 +879,30 @@
         </plugin>
       </plugins>
     </pluginManagement>
+    <plugins>
+      <!-- Servers run from target/builds, which .mvn/build.sh cleans. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-clean</id>
+            <inherited>false</inherited>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}</directory>
+                  <excludes>
+                    <exclude>builds/**</exclude>
+                  </excludes>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
   </build>
 
   <profiles>

@@ -213,7 +213,7 @@
         <configuration>
           <archive>
             <manifest>
-              <!-- ./culver runs these jars, and ignores those of earlier builds that are still in lib. -->
+              <!-- The order of the libraries is fixed, as the record for fast starts needs it. -->
               <addClasspath>true</addClasspath>
               <classpathPrefix>lib/</classpathPrefix>
               <useUniqueVersions>false</useUniqueVersions>
@@ -283,29 +283,12 @@
               </target>
             </configuration>
           </execution>
-          <!-- The file "built" tells ./culver that the jars are complete. -->
-          <execution>
-            <id>incomplete</id>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <phase>prepare-package</phase>
-            <configuration>
-              <target>
-                <delete file="${project.build.directory}/built" quiet="true"/>
-              </target>
-            </configuration>
-          </execution>
           <!-- Jars changed for the JVM's record, which has no classes of signed jars, nor those of Java 5. Each start would
-               read the checksums in the manifest of signed ones. -->
+               read the checksums in the manifest of signed ones. This replaces the parent's step, as "built" must come last. -->
           <execution>
-            <id>recordable</id>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <phase>package</phase>
+            <id>complete</id>
             <configuration>
-              <target>
+              <target combine.self="override">
                 <jar destfile="${project.build.directory}/lib/bcpkix-jdk18on-${bouncycastle.version}.jar">
                   <zipfileset excludes="META-INF/*.SF META-INF/*.DSA META-INF/*.RSA META-INF/MANIFEST.MF" src="${org.bouncycastle:bcpkix-jdk18on:jar}"/>
                   <manifest>

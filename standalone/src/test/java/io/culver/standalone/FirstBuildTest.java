@@ -16,6 +16,8 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
+import org.apache.commons.io.FileUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,10 +40,34 @@ class FirstBuildTest {
     /** Writes the jar, and completes the build once the file "go" exists. */
     private static final String WAITS =
             """
-            mkdir -p standalone/target
+            mkdir -p standalone/target/lib
             echo build >>standalone/target/culver-standalone.jar
+            : >standalone/target/lib/culver-proto.jar
             until [ -e go ]; do sleep 0.1; done
             touch standalone/target/built
+            """;
+
+    /** Overwrites a jar and a native library in place, as Maven may. */
+    private static final String COPIES_THE_SOURCE =
+            """
+            mkdir -p standalone/target/lib standalone/target/native
+            cd standalone/target
+            cat ../src/main/source >culver-standalone.jar
+            cat ../src/main/source >native/library.so
+            touch lib/culver-proto.jar built
+            """;
+
+    /** Prints its jar and its native library. Given "wait", does so again when its input ends. */
+    private static final String PRINTS_ITS_FILES =
+            """
+            for word in "$@"; do
+                case $word in
+                    *.jar) jar=$word ;;
+                    -Djava.library.path=*) natives=${word#*=} ;;
+                esac
+            done
+            echo $(cat "$jar" "$natives/library.so")
+            [ "$word" != wait ] || { cat; echo $(cat "$jar" "$natives/library.so"); }
             """;
 
     @TempDir private Path checkout;
@@ -99,7 +125,7 @@ class FirstBuildTest {
     void aProgramOfPerfGetsItsLibrariesAfterTheBuild() throws IOException, InterruptedException {
         script(
                 "mvnw",
-                "mkdir -p standalone/target faults/target; echo '[INFO] Building culver-faults 0.4.0 [9/9]'");
+                "mkdir -p faults/target/lib; cd faults/target; touch culver-faults.jar lib/culver-perf.jar built");
         script("culver", "");
         script("jdk/bin/java", "echo \"$@\"");
         ProcessBuilder launch =
@@ -107,8 +133,60 @@ class FirstBuildTest {
 
         String arguments = output(launch.start(), 0).getLast();
 
-        assertTrue(
-                arguments.contains(checkout.toRealPath() + "/faults/target/lib/* Main"), arguments);
+        assertTrue(arguments.matches(".*/target/builds/faults-[0-9-]+/lib/\\* Main .*"), arguments);
+    }
+
+    @Test
+    void aRunningProgramKeepsItsFilesThroughBuildsAndCleans() throws Exception {
+        script("mvnw", COPIES_THE_SOURCE);
+        script("jdk/bin/java", PRINTS_ITS_FILES);
+        edit("one");
+        Process running = culver("wait").start();
+        assertTrue(running.inputReader().lines().anyMatch("one one"::equals));
+
+        edit("two");
+        assertEquals("two two", output(culver("--help").start(), 0).getLast());
+        FileUtils.deleteDirectory(checkout.resolve("standalone/target").toFile());
+        assertEquals(List.of("two two"), output(culver("--help").start(), 0));
+        assertEquals(2, copies());
+
+        running.getOutputStream().close();
+        assertEquals(List.of("one one"), output(running, 0));
+        edit("three");
+        assertEquals("three three", output(culver("--help").start(), 0).getLast());
+        assertEquals(1, copies());
+    }
+
+    @Test
+    void anEqualBuildKeepsTheRecordForFastStarts() throws Exception {
+        script("mvnw", COPIES_THE_SOURCE);
+        edit("one");
+        assertEquals("started", output(culver("--help").start(), 0).getLast());
+        Path builds = checkout.resolve("target/builds");
+        String copy = Files.readString(builds.resolve("standalone")).strip();
+        Path record = Files.createFile(builds.resolve(copy).resolve("culver.aot"));
+
+        edit("one");
+
+        assertEquals(
+                List.of("culver: building what is new or has changed", "started"),
+                output(culver("--help").start(), 0));
+        assertTrue(Files.exists(record));
+    }
+
+    @Test
+    void takesWhatMavenHasBuiltAndNoticesADeletedSource() throws Exception {
+        script("mvnw", COPIES_THE_SOURCE);
+        edit("one");
+        var maven = new ProcessBuilder("./mvnw").directory(checkout.toFile());
+        assertEquals(List.of(), output(maven.start(), 0));
+        assertEquals(List.of("started"), output(culver("--help").start(), 0));
+
+        ageTheBuild();
+        Files.delete(
+                checkout.resolve("standalone/src/main/java/io/culver/standalone/DemoPorts.java"));
+
+        assertEquals(2, output(culver("--help").start(), 0).size());
     }
 
     @Test
@@ -205,6 +283,26 @@ class FirstBuildTest {
         assertEquals("started", output(culver("--help").start(), 0).getLast());
         assertEquals(List.of("build"), Files.readAllLines(jar()));
         assertEquals(List.of("started"), output(culver("--help").start(), 0));
+    }
+
+    private void edit(String source) throws IOException {
+        ageTheBuild();
+        Files.writeString(checkout.resolve("standalone/src/main/source"), source + "\n");
+    }
+
+    /** Makes all files equally old, so that the next change is newer on any file system. */
+    private void ageTheBuild() throws IOException {
+        try (Stream<Path> files = Files.walk(checkout)) {
+            for (Path file : files.toList()) {
+                Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+            }
+        }
+    }
+
+    private long copies() throws IOException {
+        try (Stream<Path> files = Files.list(checkout.resolve("target/builds"))) {
+            return files.filter(Files::isDirectory).count();
+        }
     }
 
     private Path jar() {
