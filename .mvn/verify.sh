@@ -1,4 +1,5 @@
-# Refuses "./mvnw verify" in a read-only checkout, and ends it with a line on what it left out. Sourced by ./mvnw; plain POSIX shell.
+# Runs "./mvnw verify" in turn with the builds of ./culver and perf/, and keeps its output short. Sourced by ./mvnw;
+# plain POSIX shell.
 
 # Whether the arguments ask for verify, and choose no profile, module or test.
 culver_is_plain_verify() {
@@ -9,12 +10,45 @@ culver_is_plain_verify() {
     esac
 }
 
-if [ "${CULVER_MVNW_PARENT:-}" != "$PPID" ] && culver_is_plain_verify "$@"; then
-    if [ ! -w "$(dirname "$0")" ]; then
-        echo "culver: cannot build, because the checkout is read-only; copy it to a directory of your own" >&2
-        exit 1
+# Copies Maven's output to descriptor 3. Prints all but its routine lines, and of these the modules and the results.
+culver_shorten() {
+    while IFS= read -r line; do
+        printf '%s\n' "$line" >&3
+        case "$line" in
+            '[INFO] Tests run: '*'Time elapsed'*) ;;
+            '[INFO] Building '*'['*/*']' | '[INFO] Tests run: '* | '[INFO] culver-'*' ...'* | '[INFO] BUILD '* | '[INFO] Total time'*)
+                printf '%s\n' "$line"
+                ;;
+            '[INFO]'*) ;;
+            *) printf '%s\n' "$line" ;;
+        esac
+    done
+}
+
+culver_verify() {
+    rm -rf "$culver_root"/*/target/surefire-reports "$culver_root/target/verify.passed"
+    {
+        CULVER_MVNW_IS_INNER=1 sh "$0" -B -ntp -Dmaven.test.redirectTestOutputToFile=true "$@" 2>&1 &&
+            mkdir -p "$culver_root/target" && : >"$culver_root/target/verify.passed"
+    } | culver_shorten 3>"$culver_root/target/builds/verify.log"
+    if ! rm "$culver_root/target/verify.passed" 2>/dev/null; then
+        "$JAVA_HOME/bin/java" "$culver_root/house/src/main/java/io/culver/house/FailedTests.java" "$culver_root"/*/target/surefire-reports
+        echo "The whole output of Maven is in target/builds/verify.log."
+        return 1
     fi
-    CULVER_MVNW_PARENT=$$ sh "$0" "$@" || exit
     echo 'Left out: linters, packages, slow and integration tests (./mvnw -Plint,slow verify), and the proofs (.ci/run all).'
-    exit 0
+}
+
+# Maven runs in a second ./mvnw, which gets here, too.
+if [ "${CULVER_MVNW_IS_INNER:-}" = 1 ]; then
+    unset CULVER_MVNW_IS_INNER
+elif culver_is_plain_verify "$@"; then
+    culver_root=$(cd "$(dirname "$0")" && pwd -P)
+    . "$culver_root/.mvn/build.sh"
+    require_writable "$culver_root"
+    {
+        lock_checkout
+        culver_verify "$@"
+    } 9>>"$culver_root/target/builds/lock"
+    exit
 fi
