@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -110,11 +111,14 @@ record Load(int clients, Duration warmUp, Duration time) {
             long from = System.nanoTime() + warmUp.toNanos();
             long to = from + time.toNanos();
             List<Future<List<Done>>> running = new ArrayList<>(clients);
+            var failure = new CountDownLatch(1);
             for (Client client : connected) {
-                running.add(threads.submit(() -> work(client, from, to)));
+                running.add(threads.submit(() -> work(client, from, to, failure)));
             }
             for (long moment : List.of(from, to)) {
-                TimeUnit.NANOSECONDS.sleep(moment - System.nanoTime());
+                if (failure.await(moment - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                    break;
+                }
                 mark.run();
             }
             List<Done> done = new ArrayList<>();
@@ -129,17 +133,25 @@ record Load(int clients, Duration warmUp, Duration time) {
         }
     }
 
-    /** Works until the end, and begins at least one piece of work in the measured time. */
-    private static List<Done> work(Client client, long from, long to) {
+    /**
+     * Works until the end, and begins at least one piece of work in the measured time. The first
+     * client that fails ends the work of all, as the measurement is void.
+     */
+    private static List<Done> work(Client client, long from, long to, CountDownLatch failure) {
         List<Done> done = new ArrayList<>();
         long begin;
         long now = System.nanoTime();
-        do {
-            begin = now;
-            String kind = client.work();
-            now = System.nanoTime();
-            done.add(new Done(kind, begin, now));
-        } while (now - to < 0 || begin - from < 0);
+        try {
+            do {
+                begin = now;
+                String kind = client.work();
+                now = System.nanoTime();
+                done.add(new Done(kind, begin, now));
+            } while ((now - to < 0 || begin - from < 0) && failure.getCount() > 0);
+        } catch (RuntimeException | Error e) {
+            failure.countDown();
+            throw e;
+        }
         return done;
     }
 

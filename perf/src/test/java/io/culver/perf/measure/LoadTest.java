@@ -7,8 +7,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Tag("slow")
 class LoadTest {
     private static final long SECOND = 1_000_000_000;
 
@@ -57,13 +60,31 @@ class LoadTest {
         }
     }
 
+    /** The load would last a day, so the test ends only if the first failure ends all work. */
     @Test
+    @Timeout(600)
     void reportsFailedWorkAndClosesAllClients() {
         var closed = new AtomicInteger();
-        var load = new Load(2, Duration.ZERO, Duration.ofMinutes(1));
+        var load = new Load(2, Duration.ZERO, Duration.ofDays(1));
+        Load.Connector oneFails =
+                number -> number == 1 ? new Failing(number, closed) : new Working(closed);
 
-        assertThrows(
-                IllegalStateException.class, () -> load.run(number -> new Failing(number, closed)));
+        var failure = assertThrows(IllegalStateException.class, () -> load.run(oneFails));
+        assertEquals(
+                "a client failed: java.lang.IllegalStateException: closed by the server",
+                failure.getMessage());
         assertEquals(2, closed.get());
+    }
+
+    private record Working(AtomicInteger closed) implements Load.Client {
+        @Override
+        public String work() {
+            return "NOOP";
+        }
+
+        @Override
+        public void close() {
+            closed.incrementAndGet();
+        }
     }
 }
