@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The arrows of ARCHITECTURE.md: layers point inward, and each technology has one home. */
+@Tag("slow")
 class ArchitectureTest {
 
     /** A rule holds for nothing in a module that is missing from the class path. */

@@ -19,9 +19,11 @@ import io.culver.node.api.OperationDispatcher;
 import io.culver.node.api.Topic;
 import io.culver.node.backup.StoreStart;
 import io.culver.node.site.store.SiteStore;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the core of a mailbox node, its topics and the HTTP front end may know of each other. */
+@Tag("slow")
 class NodeArchitectureTest {
     /** The packages in which topics do their work on mail. */
     private static final String[] WORK_ON_MAIL = {

@@ -39,6 +39,7 @@ class TidyTest {
     // RFC822 is a word of the protocol itself, and begins names of libraries.
     private static final Pattern RFC = Pattern.compile("\\bRFC(?!822(?!\\d))");
     private static final Pattern CITATION = Pattern.compile(" \\d{3,5}(?!\\d)(?!,? ?[Ss]ec).*");
+    private static final Pattern SLOW_CLASS = Pattern.compile("(?m)^@(Tag\\(\"slow\"\\)|Proof)");
 
     private final SourceTree tree = SourceTree.here();
 
@@ -151,6 +152,19 @@ class TidyTest {
     private static boolean isDeclaredInMain(Path folder) {
         String main = folder.toString().replace("/src/test/", "/src/main/");
         return Files.exists(Path.of(main, "package-info.java"));
+    }
+
+    /** They are built last, so the quick tier would wait for them. */
+    @Test
+    void testsOfToolsAreSlow() throws IOException {
+        List<String> quick = new ArrayList<>();
+        for (Path file : tree.javaFiles()) {
+            if (tree.name(file).matches("(perf|faults)/src/test/.*Test\\.java")
+                    && !SLOW_CLASS.matcher(Files.readString(file)).find()) {
+                quick.add(tree.name(file) + ": needs @Tag(\"slow\")");
+            }
+        }
+        assertNone(quick);
     }
 
     @Test

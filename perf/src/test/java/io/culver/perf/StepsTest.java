@@ -9,8 +9,10 @@ import io.culver.perf.report.Report;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class StepsTest {
     private final Report report = new Report();
 

@@ -3,9 +3,11 @@ package io.culver.faults.invariant;
 import static io.culver.faults.invariant.Story.message;
 
 import io.culver.faults.history.StormMail;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I1 to I6, I10, I14 and I15: a history that satisfies each, and one that violates it. */
+@Tag("slow")
 class MessageInvariantsTest {
     private static final String ONE = "canary-u-1";
     private static final String TWO = "canary-u-2";

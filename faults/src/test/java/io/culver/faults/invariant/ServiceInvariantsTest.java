@@ -2,9 +2,11 @@ package io.culver.faults.invariant;
 
 import static io.culver.faults.invariant.Story.message;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I16 to I19 and I21: a history that satisfies each, and one that violates it. */
+@Tag("slow")
 class ServiceInvariantsTest {
     private static final String ONE = "canary-u-1";
     private static final long SECOND = 1_000_000;

@@ -2,9 +2,11 @@ package io.culver.faults.invariant;
 
 import static io.culver.faults.invariant.Story.message;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** I7 to I9 and I11 to I13: a history that satisfies each, and one that violates it. */
+@Tag("slow")
 class StateInvariantsTest {
     private static final String ONE = "canary-u-1";
     private static final String KEYWORD = "canary-u-k";

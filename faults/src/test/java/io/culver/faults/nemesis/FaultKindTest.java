@@ -6,9 +6,11 @@ import io.culver.faults.history.Event;
 import io.culver.faults.history.History;
 import io.culver.faults.history.Verb;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The report's row for all faults of one kind. */
+@Tag("slow")
 class FaultKindTest {
     private static final List<Event> HISTORY =
             History.parse(

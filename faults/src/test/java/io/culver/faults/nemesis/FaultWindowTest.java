@@ -6,9 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.faults.history.Event;
 import io.culver.faults.history.History;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The report's row for one fault. */
+@Tag("slow")
 class FaultWindowTest {
     private static final List<Event> HISTORY =
             History.parse(

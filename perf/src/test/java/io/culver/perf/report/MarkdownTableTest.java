@@ -3,8 +3,10 @@ package io.culver.perf.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MarkdownTableTest {
     private static final Quantity SELECT =
             Quantity.of("SELECT", Unit.MILLISECONDS).withTarget(Target.atMost(20));
