@@ -127,11 +127,6 @@
           <artifactId>bcprov-jdk18on</artifactId>
           <scope>test</scope>
         </dependency>
-        <dependency>
-          <groupId>io.culver</groupId>
-          <artifactId>culver-mailbox-node</artifactId>
-          <scope>test</scope>
-        </dependency>
       </dependencies>
     </profile>
   </profiles>

@@ -1,6 +1,7 @@
 package io.culver.imap.host;
 
 import com.google.protobuf.ByteString;
+import io.culver.accounts.directory.Accounts;
 import io.culver.imap.ImapConfig;
 import io.culver.imap.ImapFrontend;
 import io.culver.imap.admission.AdmissionConfig;
@@ -11,9 +12,9 @@ import io.culver.imap.limits.UploadConfig;
 import io.culver.imap.netty.TlsFiles;
 import io.culver.imap.pop3.Pop3Config;
 import io.culver.imap.protocol.LoginConfig;
-import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.MetricsInterceptor;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
@@ -22,26 +23,24 @@ import io.culver.model.Octets;
 import io.culver.model.OpId;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
+import io.culver.model.Secret;
 import io.culver.model.SpecialUse;
+import io.culver.model.login.OpenSession;
+import io.culver.model.login.SessionFilter;
 import io.culver.model.sieve.ScriptLanguage;
 import io.culver.proto.AnnotationCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MailboxCodec;
-import io.culver.proto.QuotaCodec;
-import io.culver.proto.mailbox.v1.AdministrationGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.SetMetadataRequest;
-import io.culver.proto.mailbox.v1.SetQuotaRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.culver.proto.routing.Nodes;
 import io.culver.search.SearchConfig;
 import io.culver.search.SearchService;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.transcript.TranscriptHost;
-import io.grpc.Channel;
-import io.grpc.ClientInterceptors;
 import io.grpc.ManagedChannel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
@@ -69,6 +68,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
@@ -102,11 +102,9 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     private final ManagedChannel search;
     private final ManagedChannel mailbox;
-    private final ManagedChannel administrationChannel;
     private final ServedNode node;
     private final String searchName;
     private final Path indexes;
-    private final AdministrationToken token;
     private final ImapFrontend frontend;
     private SearchService searchService;
     private Server searchServer;
@@ -170,13 +168,9 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
                 InProcessChannelBuilder.forName(name + "-mailbox")
                         .intercept(new LostStarts())
                         .build();
-        administrationChannel =
-                InProcessChannelBuilder.forName(ServedNode.administrationName(name + "-mailbox"))
-                        .build();
         try {
             Path folder = Files.createTempDirectory(Path.of("target"), "culver");
-            token = AdministrationToken.create(folder.resolve("token"), random);
-            node = patiently(() -> new ServedNode(name + "-mailbox", search, token, meters));
+            node = patiently(() -> new ServedNode(name + "-mailbox", search, meters));
             indexes = folder.resolve("search");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -341,22 +335,41 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
         Map<QuotaResource, QuotaSetting> settings = new HashMap<>();
         limits.forEach((resource, amount) ->
                 settings.put(QuotaResource.valueOf(resource), new QuotaSetting.AtMost(amount)));
-        var _ =
-                administration()
-                        .setQuota(
-                                SetQuotaRequest.newBuilder()
-                                        .setLogin(login())
-                                        .addAllSettings(QuotaCodec.encode(settings))
-                                        .build());
+        node.service().mail().settings().setQuota(new LoginName(login()), settings);
     }
 
-    public AdministrationGrpc.AdministrationBlockingStub administration() {
-        return AdministrationGrpc.newBlockingStub(operator());
+    /** Sets the password of the newest account, as an operator does. */
+    public void setPassword(String password) {
+        directory().setPassword(new LoginName(login()), Secret.of(password));
     }
 
-    /** For the operator's commands. */
-    public Channel operator() {
-        return ClientInterceptors.intercept(administrationChannel, token.toClientInterceptor());
+    public void deleteAccount(String login) {
+        directory().deletion().delete(new LoginName(login));
+    }
+
+    public AccountId idOf(String login) {
+        return directory().find(new LoginName(login));
+    }
+
+    /** The open sessions, as the mailbox service lists them. */
+    public List<OpenSession> sessions(SessionFilter filter) {
+        List<OpenSession> all = new CopyOnWriteArrayList<>();
+        var _ = node.service().watches().sessions().list(filter, all::addAll);
+        return all;
+    }
+
+    /** Creates a mailbox without the front end's rules for names. */
+    public void createMailbox(String login, String name) {
+        var request =
+                CreateRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(idOf(login)))
+                        .setOpId(newOp())
+                        .setName(name);
+        var _ = MailboxesGrpc.newBlockingStub(mailbox).create(request.build());
+    }
+
+    private Accounts directory() {
+        return node.service().accounts().accounts();
     }
 
     private static ByteString newOp() {
@@ -474,7 +487,7 @@ public final class CulverHost implements TranscriptHost, AutoCloseable {
     public void close() {
         frontend.close();
         stopSearch();
-        List.of(search, mailbox, administrationChannel).forEach(ManagedChannel::shutdownNow);
+        List.of(search, mailbox).forEach(ManagedChannel::shutdownNow);
         node.close();
         threads.shutdown();
     }

@@ -10,7 +10,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
-import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.SearchServiceClient;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
@@ -20,9 +19,6 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.QuotaLimits;
 import io.culver.model.Secret;
-import io.culver.node.MailboxNode;
-import io.culver.node.NodeSettings;
-import io.culver.node.api.Surroundings;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.routing.Nodes;
@@ -43,7 +39,6 @@ import io.opentelemetry.api.trace.TracerProvider;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
@@ -83,7 +78,6 @@ public final class ServedNode implements AutoCloseable {
 
     private final String name;
     private final Channel search;
-    private final AdministrationToken token;
 
     private final MeterRegistry meters;
     private final SecureRandom random = new SecureRandom();
@@ -95,22 +89,19 @@ public final class ServedNode implements AutoCloseable {
     private final LostResponses cuts = new LostResponses();
     private MailboxService service;
     private Server server;
-    private Server administration;
 
     /** Starts the service as an in-process server of this name. */
-    public ServedNode(
-            String name, Channel search, AdministrationToken token, MeterRegistry meters) {
+    public ServedNode(String name, Channel search, MeterRegistry meters) {
         this.name = name;
         this.search = search;
-        this.token = token;
         this.meters = meters;
         service = newService();
         server = serve(name, service.services());
-        administration = serve(administrationName(name), administrationServices());
     }
 
-    public static String administrationName(String name) {
-        return name + "-administration";
+    /** The service that runs now, for what an operator would do. */
+    public MailboxService service() {
+        return service;
     }
 
     /** Adds an account without mailboxes. Its password is {@link CulverHost#PASSWORD}. */
@@ -138,15 +129,6 @@ public final class ServedNode implements AutoCloseable {
                 random,
                 meters,
                 TracerProvider.noop().get("test"));
-    }
-
-    /** No task runs here, so nothing is written to the data directory. */
-    private List<ServerServiceDefinition> administrationServices() {
-        var process =
-                new Surroundings(
-                        Path.of("target", name), () -> search, Nodes.one(search), Optional.empty());
-        return new MailboxNode(service, NodeSettings.STANDARD, process)
-                .administrationServices(token);
     }
 
     private Server serve(String at, List<ServerServiceDefinition> services) {
@@ -212,7 +194,6 @@ public final class ServedNode implements AutoCloseable {
         close();
         service = newService();
         server = serve(name, service.services());
-        administration = serve(administrationName(name), administrationServices());
     }
 
     private static void end(Server server) {
@@ -228,7 +209,6 @@ public final class ServedNode implements AutoCloseable {
     @Override
     public void close() {
         end(server);
-        end(administration);
         service.close();
     }
 

@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 
-import com.google.protobuf.ByteString;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.host.ScratchCertificate;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.testkit.net.Pop3Client;
 import io.grpc.Status;
 import java.io.IOException;
@@ -124,13 +122,7 @@ class Pop3LoginTest {
     void aPasswordIsAllOfItsLine() throws IOException {
         for (String password :
                 List.of(" zwei  W\u00f6rter ", "\"a\" {3}", "(".repeat(40) + "{1+}")) {
-            var _ =
-                    host.administration()
-                            .setPassword(
-                                    SetPasswordRequest.newBuilder()
-                                            .setLogin(host.login())
-                                            .setPassword(ByteString.copyFromUtf8(password))
-                                            .build());
+            host.setPassword(password);
             try (Pop3Client client = Pop3Client.connectTls(tls)) {
                 client.logIn(host.login(), password).play("C: STAT\nS: +OK 0 0");
             }

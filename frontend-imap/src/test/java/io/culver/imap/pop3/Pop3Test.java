@@ -8,14 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.imap.host.CulverHost;
 import io.culver.imap.limits.FrontendLimits;
 import io.culver.model.Flag;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.UidlFormat;
-import io.culver.proto.mailbox.v1.ListSessionsRequest;
-import io.culver.proto.mailbox.v1.ListSessionsResponse;
+import io.culver.model.login.SessionFilter;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
-import io.culver.proto.mailbox.v1.RenewUidValidityRequest;
-import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.imap.ResponseLine;
 import io.culver.testkit.net.Pop3Client;
@@ -93,11 +91,7 @@ class Pop3Test {
     }
 
     private static int sessions() {
-        List<ListSessionsResponse> all = new ArrayList<>();
-        SessionAdministrationGrpc.newBlockingStub(host.operator())
-                .listSessions(ListSessionsRequest.newBuilder().setLogin(host.login()).build())
-                .forEachRemaining(all::add);
-        return all.stream().mapToInt(ListSessionsResponse::getSessionsCount).sum();
+        return host.sessions(new SessionFilter.OfAccount(host.idOf(host.login()))).size();
     }
 
     private static Pop3Client logIn() throws IOException {
@@ -329,12 +323,7 @@ class Pop3Test {
         fill(1);
         try (Pop3Client client = logIn()) {
             client.play("C: DELE 1\nS: +OK");
-            var _ =
-                    host.administration()
-                            .renewUidValidity(
-                                    RenewUidValidityRequest.newBuilder()
-                                            .setLogin(host.login())
-                                            .build());
+            host.node().service().mail().settings().renewUidValidity(new LoginName(host.login()));
             client.play(
                     "C: QUIT\nS: -ERR [SYS/TEMP] Deleted messages are not removed\nS: (closed)");
         }

@@ -4,20 +4,15 @@ import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.ByteString;
+import io.culver.accounts.credential.AppPasswords;
 import io.culver.imap.host.CulverHost;
-import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
-import io.culver.proto.mailbox.v1.EndSessionsRequest;
-import io.culver.proto.mailbox.v1.ListSessionsRequest;
-import io.culver.proto.mailbox.v1.LoginAdministrationGrpc;
+import io.culver.model.AccountId;
+import io.culver.model.login.AppPassword;
+import io.culver.model.login.OpenSession;
+import io.culver.model.login.SessionFilter;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
-import io.culver.proto.mailbox.v1.RevokeAppPasswordRequest;
-import io.culver.proto.mailbox.v1.Session;
-import io.culver.proto.mailbox.v1.SessionAdministrationGrpc;
-import io.culver.proto.mailbox.v1.SetPasswordRequest;
 import io.culver.testkit.imap.ImapClient;
-import java.util.ArrayList;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -57,16 +52,6 @@ class EndedSessionsTest {
         return client;
     }
 
-    private void setPassword(String password) {
-        var _ =
-                host.administration()
-                        .setPassword(
-                                SetPasswordRequest.newBuilder()
-                                        .setLogin(host.login())
-                                        .setPassword(ByteString.copyFromUtf8(password))
-                                        .build());
-    }
-
     @Test
     void aNewPasswordEndsSessionsInEveryState() {
         ImapClient withoutMailbox = loggedIn();
@@ -77,7 +62,7 @@ class EndedSessionsTest {
         ImapClient busy = selected();
         busy.sendLine("s SEARCH ALL");
 
-        setPassword(NEW_PASSWORD);
+        host.setPassword(NEW_PASSWORD);
         for (ImapClient client : List.of(withoutMailbox, idle)) {
             assertEquals("* BYE Password was changed; log in again", client.read().text());
             assertTrue(client.readsEnd());
@@ -92,25 +77,21 @@ class EndedSessionsTest {
 
     @Test
     void aRevokedAppPasswordEndsItsSessionsOnly() {
-        var logins = LoginAdministrationGrpc.newBlockingStub(host.operator());
-        String secret =
-                logins.addAppPassword(
-                                AddAppPasswordRequest.newBuilder()
-                                        .setLogin(host.login())
-                                        .setName("phone")
-                                        .build())
-                        .getPassword();
+        AppPasswords passwords = host.node().service().accounts().appPasswords();
+        AccountId account = host.idOf(host.login());
+        var terms =
+                new AppPassword.Terms(
+                        "phone",
+                        Optional.empty(),
+                        List.of(),
+                        AppPassword.Access.of(false, false, false));
+        var secret = new String(passwords.add(account, terms).reveal(), StandardCharsets.UTF_8);
         ImapClient phone = host.connect();
         var _ = phone.read();
         phone.login(host.login(), secret).orThrow();
         ImapClient other = loggedIn();
 
-        var _ =
-                logins.revokeAppPassword(
-                        RevokeAppPasswordRequest.newBuilder()
-                                .setLogin(host.login())
-                                .setName("phone")
-                                .build());
+        passwords.revoke(account, "phone");
         assertEquals("* BYE Credential was revoked; log in again", phone.read().text());
         assertTrue(phone.readsEnd());
         other.command("LIST \"\" *").orThrow();
@@ -124,9 +105,7 @@ class EndedSessionsTest {
         host.newAccount();
         ImapClient other = loggedIn();
 
-        var _ =
-                host.administration()
-                        .deleteAccount(DeleteAccountRequest.newBuilder().setLogin(login).build());
+        host.deleteAccount(login);
         assertEquals("* BYE Account was deleted", deleted.read().text());
         assertTrue(deleted.readsEnd());
         other.command("LIST \"\" *").orThrow();
@@ -138,34 +117,24 @@ class EndedSessionsTest {
         ImapClient first = loggedIn();
         first.command("ID (\"name\" \"Example Mail\")").orThrow();
         eventually(() ->
-                list().stream()
-                        .anyMatch(it -> it.getClient().getProgram().contains("Example Mail")));
+                list().stream().anyMatch(it -> it.client().program().contains("Example Mail")));
         ImapClient second = selected();
         eventually(() -> list().size() == 2);
-        list().forEach(it -> assertEquals(host.login(), it.getUser()));
+        list().forEach(it -> assertEquals(host.login(), it.user().value()));
 
-        assertEquals(
-                1, end(EndSessionsRequest.newBuilder().setSession(list().getFirst().getName())));
+        assertEquals(1, end(new SessionFilter.Named(list().getFirst().name())));
         assertEquals("* BYE Session was ended by an administrator", first.read().text());
         assertTrue(first.readsEnd());
-        assertEquals(1, end(EndSessionsRequest.newBuilder().setLogin(host.login())));
+        assertEquals(1, end(new SessionFilter.OfAccount(host.idOf(host.login()))));
         assertEquals("* BYE Session was ended by an administrator", second.read().text());
         eventually(() -> list().isEmpty());
     }
 
-    private SessionAdministrationGrpc.SessionAdministrationBlockingStub sessions() {
-        return SessionAdministrationGrpc.newBlockingStub(host.operator());
+    private int end(SessionFilter filter) {
+        return host.node().service().accounts().revokedLogins().end(filter).sessions();
     }
 
-    private int end(EndSessionsRequest.Builder request) {
-        return sessions().endSessions(request.build()).getEnded();
-    }
-
-    private List<Session> list() {
-        List<Session> all = new ArrayList<>();
-        sessions()
-                .listSessions(ListSessionsRequest.getDefaultInstance())
-                .forEachRemaining(it -> all.addAll(it.getSessionsList()));
-        return all;
+    private List<OpenSession> list() {
+        return host.sessions(new SessionFilter.All());
     }
 }

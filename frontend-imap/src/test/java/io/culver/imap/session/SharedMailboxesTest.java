@@ -5,20 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.imap.host.CulverHost;
-import io.culver.model.OpId;
 import io.culver.model.SpecialUse;
-import io.culver.proto.IdCodec;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
-import io.culver.proto.mailbox.v1.CreateRequest;
-import io.culver.proto.mailbox.v1.DeleteAccountRequest;
-import io.culver.proto.mailbox.v1.FindAccountRequest;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.testkit.imap.ImapClient;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -334,10 +328,7 @@ class SharedMailboxesTest {
     @Test
     void listWorksAfterAnOwnerIsDeleted() {
         share("INBOX", "lr");
-        var _ =
-                host.administration()
-                        .deleteAccount(
-                                DeleteAccountRequest.newBuilder().setLogin(ownerLogin).build());
+        host.deleteAccount(ownerLogin);
         lines(guest, "LIST \"\" *");
     }
 
@@ -409,14 +400,7 @@ class SharedMailboxesTest {
     @Test
     void oldMailboxesBelowSharedStayTheirUsersOwn() {
         assertEquals("NO [NOPERM] Permission denied", refusal(guest, "CREATE Shared/new"));
-        var find = FindAccountRequest.newBuilder().setLogin(guestLogin).build();
-        var old =
-                CreateRequest.newBuilder()
-                        .setAccountId(host.administration().findAccount(find).getAccountId())
-                        .setOpId(IdCodec.encode(new OpId(UUID.randomUUID())))
-                        .setName("Shared/old")
-                        .build();
-        var _ = MailboxesGrpc.newBlockingStub(host.operator()).create(old);
+        host.createMailbox(guestLogin, "Shared/old");
         guest.append("Shared/old", MAIL).orThrow();
         guest.command("CREATE Shared/new").orThrow();
         guest.command("RENAME Shared/old Shared/older").orThrow();

@@ -1,7 +1,6 @@
 package io.culver.simulation;
 
 import com.google.protobuf.ByteString;
-import io.culver.imap.host.ReplacedPort;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.AppendOutcome;
@@ -55,7 +54,10 @@ final class Defects {
                 Defect.ofStore(
                         "lost chunk acknowledged",
                         (scheduler, it) ->
-                                ReplacedPort.in(it, new LostChunks(scheduler, it.blobs()))),
+                                Defect.replacing(
+                                        it,
+                                        it.accountLog(),
+                                        new LostChunks(scheduler, it.blobs()))),
                 opIdIgnored(),
                 staleRows(),
                 eventsLost(),

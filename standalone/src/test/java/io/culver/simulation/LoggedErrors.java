@@ -24,6 +24,7 @@ final class LoggedErrors extends UnsynchronizedAppenderBase<ILoggingEvent>
         implements AutoCloseable {
     private static final Logger ROOT =
             (Logger) LoggerFactory.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
+    private static final Logger CULVER = (Logger) LoggerFactory.getLogger("io.culver");
 
     private static final Filter<ILoggingEvent> OTHERS =
             new Filter<>() {
@@ -33,7 +34,8 @@ final class LoggedErrors extends UnsynchronizedAppenderBase<ILoggingEvent>
                 }
             };
 
-    private final Level usual = ROOT.getLevel();
+    private final Level usualOfRoot = ROOT.getLevel();
+    private final Level usualOfCulver = CULVER.getLevel();
 
     /** Changed by one thread at a time, as only one simulated thread runs. */
     private final List<String> errors = new ArrayList<>();
@@ -50,6 +52,7 @@ final class LoggedErrors extends UnsynchronizedAppenderBase<ILoggingEvent>
         setContext(ROOT.getLoggerContext());
         start();
         ROOT.setLevel(Level.ERROR);
+        CULVER.setLevel(Level.ERROR);
         ROOT.addAppender(this);
     }
 
@@ -71,6 +74,7 @@ final class LoggedErrors extends UnsynchronizedAppenderBase<ILoggingEvent>
     @Override
     public void close() {
         ROOT.detachAppender(this);
-        ROOT.setLevel(usual);
+        ROOT.setLevel(usualOfRoot);
+        CULVER.setLevel(usualOfCulver);
     }
 }

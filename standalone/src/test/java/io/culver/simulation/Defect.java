@@ -1,7 +1,7 @@
 package io.culver.simulation;
 
-import io.culver.imap.host.ReplacedPort;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.Store;
 import io.culver.simulation.time.Scheduler;
 import java.util.function.BiFunction;
@@ -30,7 +30,8 @@ record Defect(
     static Defect ofLog(String name, BiFunction<Scheduler, AccountLog, AccountLog> log) {
         return ofStore(
                 name,
-                (scheduler, it) -> ReplacedPort.in(it, log.apply(scheduler, it.accountLog())));
+                (scheduler, it) ->
+                        replacing(it, log.apply(scheduler, it.accountLog()), it.blobs()));
     }
 
     static <Q> Defect ofRequest(String name, Class<Q> type, UnaryOperator<Q> change) {
@@ -56,5 +57,25 @@ record Defect(
     @Override
     public String toString() {
         return name;
+    }
+
+    /** A copy of the store with these ports. */
+    static Store replacing(Store store, AccountLog log, BlobStore blobs) {
+        return new Store(
+                log,
+                store.snapshots(),
+                store.messages(),
+                blobs,
+                store.indexManifests(),
+                store.parcels(),
+                store.retentions(),
+                store.uidls(),
+                store.expiries(),
+                store.positions(),
+                store.accounts(),
+                store.backup(),
+                store.lostChanges(),
+                store.layout(),
+                store.onClose());
     }
 }
