@@ -3,6 +3,7 @@ package io.culver.standalone.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
 import java.io.IOException;
@@ -18,13 +19,18 @@ class OnePathTest {
     /** The mailbox service may not scan messages itself, so the search index must answer. */
     private static final Map<String, Object> SETTINGS =
             Map.of(
-                    "culver.lmtp.enabled", true,
-                    "culver.lmtp.port", 0,
-                    "culver.mailbox.scanned-messages", 0);
+                    "culver.store",
+                    "embedded",
+                    "culver.lmtp.enabled",
+                    true,
+                    "culver.lmtp.port",
+                    0,
+                    "culver.mailbox.scanned-messages",
+                    0);
 
     @Test
     void mailArrivesByLmtpIsFoundByImapAndIsCountedByHttp(@TempDir Path data) throws IOException {
-        try (var api = new ServedApi(data, SETTINGS)) {
+        try (var api = JmapUser.serve(data, SETTINGS)) {
             String token = api.administrator("panel", false, false, "example.org");
             var _ = api.call(token, "account add", "account", ADA, "hash", ServedApi.HASH).ok();
 
@@ -45,6 +51,30 @@ class OnePathTest {
             }
             var account = api.call(token, "account show", "account", ADA).ok();
             assertEquals(2, account.at("/messages/used").asInt(), account::toString);
+
+            readAndMarkByJmap(api);
+        }
+    }
+
+    private static void readAndMarkByJmap(ServedApi api) {
+        JsonNode session = new JmapUser(api, ADA, "").session();
+        var ada =
+                new JmapUser(api, ADA, session.path("primaryAccounts").elements().next().asText());
+
+        JsonNode found = ada.call("Email/query", "filter: {body: 'harbour'}").path("ids");
+        assertEquals(1, found.size(), found::toString);
+        String id = found.path(0).asText();
+        JsonNode email = ada.email(id, "fetchTextBodyValues: true");
+        assertEquals("news", email.path("subject").asText());
+        assertEquals(
+                "Meet me at the harbour.\n", email.path("bodyValues").findPath("value").asText());
+
+        assertEquals("", ada.update("Email", id, "'keywords/$flagged': true"));
+        try (ImapClient imap = api.imap(ADA)) {
+            imap.command("EXAMINE INBOX").orThrow();
+            assertEquals(
+                    "* SEARCH 2",
+                    imap.command("SEARCH FLAGGED").orThrow().untagged().getFirst().text());
         }
     }
 
