@@ -39,4 +39,4 @@ patches:
 images:
   - name: culver
     newName: registry.example.org/culver
-    newTag: 0.4.0
+    newTag: 0.5.0

@@ -10,7 +10,8 @@ public enum Release {
     V0_1(0, 1),
     V0_2(0, 2),
     V0_3(0, 3),
-    V0_4(0, 4);
+    V0_4(0, 4),
+    V0_5(0, 5);
 
     private final int major;
     private final int minor;
