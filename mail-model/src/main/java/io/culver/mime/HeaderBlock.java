@@ -49,33 +49,25 @@ public record HeaderBlock(List<HeaderField> fields) {
 
     /** Passes on each field's name, and all that follows its colon up to its last line end. */
     public static void forEachAsWritten(byte[] header, BiConsumer<String, RawText> each) {
-        var _ =
-                read(
-                        header,
-                        (start, end) -> {
-                            field(header, start, end)
-                                    .ifPresent(it -> {
-                                        int from = OctetScan.find(header, start, end, ':') + 1;
-                                        int to =
-                                                header[end - 1] != '\n'
-                                                        ? end
-                                                        : header[end - 2] == '\r'
-                                                                ? end - 2
-                                                                : end - 1;
-                                        each.accept(
-                                                it.name(),
-                                                new RawText(
-                                                        new String(
-                                                                header,
-                                                                from,
-                                                                Math.min(
-                                                                        to - from,
-                                                                        MimeLimits
-                                                                                .FIELD_OCTETS_MAX),
-                                                                StandardCharsets.ISO_8859_1)));
-                                    });
-                            return false;
-                        });
+        Choice visitor =
+                (start, end) -> {
+                    Optional<HeaderField> field = field(header, start, end);
+                    if (field.isPresent()) {
+                        each.accept(field.get().name(), valueAsWritten(header, start, end));
+                    }
+                    return false; // read() only finds the lines of each field, and need keep none
+                };
+        var _ = read(header, visitor);
+    }
+
+    private static RawText valueAsWritten(byte[] header, int start, int end) {
+        int from = OctetScan.find(header, start, end, ':') + 1;
+        int to = end;
+        if (header[end - 1] == '\n') {
+            to -= header[end - 2] == '\r' ? 2 : 1;
+        }
+        int length = Math.min(to - from, MimeLimits.FIELD_OCTETS_MAX);
+        return new RawText(new String(header, from, length, StandardCharsets.ISO_8859_1));
     }
 
     /** Decides by its lines whether a field is parsed. */

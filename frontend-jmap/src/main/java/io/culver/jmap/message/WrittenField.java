@@ -22,15 +22,36 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A header field as it is in the message, with its parsed forms. RFC 8621 §4.1.2 */
+/**
+ * A header field as it is in the message, with its parsed forms. RFC 8621 §4.1.2
+ *
+ * <p>Each form has a method that returns its JSON. A value that does not have the form yields null
+ * or an empty list, not an error.
+ *
+ * <p>Strings that are named {@code octets} have one character for each octet, as in {@link
+ * RawText}.
+ *
+ * @param name in the sender's spelling
+ * @param value all that follows the colon, still folded, without the last line end
+ */
 record WrittenField(String name, RawText value) {
-    /** Only between white space. RFC 2047 §5 */
-    private static final Pattern WORD =
+    /**
+     * {@code =?charset?encoding?text?=}, but only between white space. RFC 2047 §5
+     *
+     * <p>Group 1 is the charset.
+     */
+    private static final Pattern ENCODED_WORD =
             Pattern.compile(
-                    "(?<![^ \\t])=\\?([^?\\s*]++)(?:\\*[^?\\s]*+)?\\?(?:[bB]\\?[A-Za-z0-9+/]*+=*+|[qQ]\\?[^?\\s]*+)\\?=(?![^ \\t])");
+                    "(?<![^ \\t])" // at the beginning, or after white space
+                            + "=\\?([^?\\s*]++)" // the charset
+                            + "(?:\\*[^?\\s]*+)?" // a language, which is ignored
+                            + "\\?(?:[bB]\\?[A-Za-z0-9+/]*+=*+" // the text in base64,
+                            + "|[qQ]\\?[^?\\s]*+)" // or in the Q encoding
+                            + "\\?=(?![^ \\t])"); // at the end, or before white space
 
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
+    /** The fields of a header, in their order. */
     static List<WrittenField> allOf(byte[] header) {
         List<WrittenField> fields = new ArrayList<>();
         HeaderBlock.forEachAsWritten(
@@ -38,130 +59,163 @@ record WrittenField(String name, RawText value) {
         return fields;
     }
 
+    /** Decodes octets as UTF-8. Malformed ones become U+FFFD. */
     static String utf8(String octets) {
         return new String(octets.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8);
     }
 
-    private String unfolded() {
-        return value.octets().replace("\r\n", "").replace("\n", "").replace("\0", "");
-    }
-
+    /** The form Raw: the value with its folding and its encoded words, but without NULs. */
     JsonNode raw() {
         return Ijson.text(Optional.of(utf8(value.octets().replace("\0", ""))));
     }
 
+    /** The form Text: the value unfolded and decoded, without the spaces at its beginning. */
     JsonNode text() {
-        return Ijson.text(Optional.of(decoded(unfolded().replaceFirst("^ +", ""))));
+        String octets = unfolded().replaceFirst("^ +", "");
+        return Ijson.text(Optional.of(decoded(octets)));
     }
 
-    /** Adjacent words are decoded together, as a character can be split between them. */
-    private static String decoded(String octets) {
-        var text = new StringBuilder();
-        int first = 0;
-        int end = 0;
-        for (Matcher word = WORD.matcher(octets); word.find(); ) {
-            if (Charsets.isKnown(word.group(1))) {
-                String between = octets.substring(end, word.start());
-                if (first == end || !between.isBlank()) {
-                    text.append(words(octets.substring(first, end))).append(utf8(between));
-                    first = word.start();
-                }
-                end = word.end();
-            }
-        }
-        return Normalizer.normalize(
-                text.append(words(octets.substring(first, end)))
-                        .append(utf8(octets.substring(end))),
-                Normalizer.Form.NFC);
-    }
-
-    private static String words(String octets) {
-        return CONTROL.matcher(EncodedWords.decode(new RawText(octets))).replaceAll("");
-    }
-
+    /** The form Addresses: all mailboxes in one list, whether they are in a group or not. */
     JsonNode addresses() {
         return Ijson.array(
-                groups().valueStream().flatMap(it -> it.path("addresses").valueStream()));
+                groups().valueStream().flatMap(group -> group.path("addresses").valueStream()));
     }
 
+    /**
+     * The form GroupedAddresses. Consecutive mailboxes outside of any group form a group without a
+     * name.
+     */
     JsonNode groups() {
         ArrayNode groups = Ijson.array(Stream.empty());
-        ArrayNode loose = null;
-        for (Address address :
-                AddressList.of(
-                        new HeaderBlock(
-                                List.of(
-                                        new HeaderField(
-                                                name, new RawText(unfolded().replace('\r', ' '))))),
-                        name)) {
+        ArrayNode ungrouped = null; // the addresses of the last group, if that has no name
+        for (Address address : parseAddresses()) {
             switch (address) {
-                case Address.Group it -> {
-                    groups.addObject()
-                            .<ObjectNode>set("name", displayName(Optional.of(it.name())))
-                            .set(
-                                    "addresses",
-                                    Ijson.array(it.members().stream().map(WrittenField::address)));
-                    loose = null;
+                case Address.Group group -> {
+                    groups.add(groupJson(group));
+                    ungrouped = null;
                 }
-                case Address.Mailbox it -> {
-                    loose =
-                            loose == null
-                                    ? groups.addObject().putNull("name").putArray("addresses")
-                                    : loose;
-                    loose.add(address(it));
+                case Address.Mailbox mailbox -> {
+                    if (ungrouped == null) {
+                        ungrouped = groups.addObject().putNull("name").putArray("addresses");
+                    }
+                    ungrouped.add(mailboxJson(mailbox));
                 }
             }
         }
         return groups;
     }
 
-    private static ObjectNode address(Address.Mailbox it) {
-        return Ijson.object()
-                .<ObjectNode>set("name", displayName(it.name()))
-                .put("email", Ijson.clean(AddressList.specOf(it)));
-    }
-
-    // Deviates from RFC 2047 §5: words in quotes are decoded, too, as many programs write them.
-    private static JsonNode displayName(Optional<RawText> name) {
-        return Ijson.text(name.map(it -> decoded(it.octets()).strip()).filter(it -> !it.isEmpty()));
-    }
-
+    /** The form MessageIds: the ids without their angle brackets, or null if there are none. */
     JsonNode messageIds() {
-        return Ijson.texts(bracketed().stream().filter(it -> it.contains("@")).toList());
+        return Ijson.texts(bracketed().stream().filter(id -> id.contains("@")).toList());
     }
 
+    /** The form URLs: the URLs without their angle brackets, or null if there are none. */
     JsonNode urls() {
         return Ijson.texts(bracketed());
     }
 
+    /** The form Date: the time in the sender's zone, or null if the value is no date. */
     JsonNode date() {
         var date = new RawText(unfolded());
         return Ijson.text(
                 SentDate.moment(date)
-                        .map(it ->
-                                DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
-                                        it.atOffset(SentDate.zone(date)))));
+                        .map(moment -> moment.atOffset(SentDate.zone(date)))
+                        .map(DateTimeFormatter.ISO_OFFSET_DATE_TIME::format));
     }
 
-    /** What is in angle brackets outside of comments, without white space. */
+    /**
+     * The texts in angle brackets outside of comments, without white space. Empty ones are left
+     * out.
+     */
     List<String> bracketed() {
         String octets = unfolded();
         List<String> found = new ArrayList<>();
-        int depth = 0;
-        int last = octets.lastIndexOf('>');
-        for (int at = 0; at < last; at++) {
+        int commentDepth = 0;
+        int lastClosing = octets.lastIndexOf('>'); // so each '<' that the loop finds is closed
+        for (int at = 0; at < lastClosing; at++) {
             char next = octets.charAt(at);
-            if (next == '<' && depth == 0) {
-                int end = octets.indexOf('>', at);
-                found.add(utf8(octets.substring(at + 1, end).replace(" ", "").replace("\t", "")));
-                at = end;
+            if (next == '<' && commentDepth == 0) {
+                int closing = octets.indexOf('>', at);
+                String inside = octets.substring(at + 1, closing);
+                found.add(utf8(inside.replace(" ", "").replace("\t", "")));
+                at = closing;
             } else if (next == '\\') {
-                at++;
-            } else if (next == '(' || (next == ')' && depth > 0)) {
-                depth += next == '(' ? 1 : -1;
+                at++; // a quoted character opens and closes nothing
+            } else if (next == '(') {
+                commentDepth++;
+            } else if (next == ')' && commentDepth > 0) {
+                commentDepth--;
             }
         }
         found.removeIf(String::isEmpty);
         return found;
+    }
+
+    /** The octets of the value on one line, without NULs. */
+    private String unfolded() {
+        return value.octets().replace("\r\n", "").replace("\n", "").replace("\0", "");
+    }
+
+    /** {@link AddressList} reads from a header, so it gets one that has only this field. */
+    private List<Address> parseAddresses() {
+        var field = new HeaderField(name, new RawText(unfolded().replace('\r', ' ')));
+        return AddressList.of(new HeaderBlock(List.of(field)), name);
+    }
+
+    private static ObjectNode groupJson(Address.Group group) {
+        ObjectNode json = Ijson.object();
+        json.set("name", displayName(Optional.of(group.name())));
+        json.set("addresses", Ijson.array(group.members().stream().map(WrittenField::mailboxJson)));
+        return json;
+    }
+
+    private static ObjectNode mailboxJson(Address.Mailbox mailbox) {
+        ObjectNode json = Ijson.object();
+        json.set("name", displayName(mailbox.name()));
+        json.put("email", Ijson.clean(AddressList.specOf(mailbox)));
+        return json;
+    }
+
+    /** The decoded name, or null if it is missing or blank. */
+    private static JsonNode displayName(Optional<RawText> name) {
+        // Deviates from RFC 2047 §5: words in quotes are decoded, too, as many programs write them.
+        Optional<String> text = name.map(written -> decoded(written.octets()).strip());
+        return Ijson.text(text.filter(stripped -> !stripped.isEmpty()));
+    }
+
+    /**
+     * Decodes the encoded words, and all other octets as UTF-8. The result is in Unicode's form
+     * NFC.
+     *
+     * <p>Words with only white space between them are a <i>run</i>. A run is decoded as a whole, as
+     * a character can be split between its words.
+     */
+    private static String decoded(String octets) {
+        var text = new StringBuilder();
+        // The run that is not decoded yet; empty until the first word is found.
+        int runStart = 0;
+        int runEnd = 0;
+        Matcher word = ENCODED_WORD.matcher(octets);
+        while (word.find()) {
+            if (!Charsets.isKnown(word.group(1))) {
+                continue; // the word stays as it is written
+            }
+            String gap = octets.substring(runEnd, word.start());
+            boolean continuesRun = runStart < runEnd && gap.isBlank();
+            if (!continuesRun) {
+                text.append(decodedRun(octets.substring(runStart, runEnd))).append(utf8(gap));
+                runStart = word.start();
+            }
+            runEnd = word.end();
+        }
+        text.append(decodedRun(octets.substring(runStart, runEnd)));
+        text.append(utf8(octets.substring(runEnd)));
+        return Normalizer.normalize(text, Normalizer.Form.NFC);
+    }
+
+    /** Decodes adjacent encoded words, and drops the control characters that they contain. */
+    private static String decodedRun(String octets) {
+        return CONTROL.matcher(EncodedWords.decode(new RawText(octets))).replaceAll("");
     }
 }
