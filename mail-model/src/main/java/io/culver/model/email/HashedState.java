@@ -59,16 +59,12 @@ public record HashedState(Map<String, String> hashes) {
     public static HashedState of(Collection<SenderIdentity> identities) {
         return new HashedState(
                 identities.stream()
-                        .collect(
-                                Collectors.toMap(
-                                        SenderIdentity::id,
-                                        it ->
-                                                hash(
-                                                        it.address()
-                                                                + new String(
-                                                                        it.stored().shared(),
-                                                                        StandardCharsets
-                                                                                .ISO_8859_1)))));
+                        .collect(Collectors.toMap(SenderIdentity::id, HashedState::hashOf)));
+    }
+
+    private static String hashOf(SenderIdentity identity) {
+        String stored = new String(identity.stored().shared(), StandardCharsets.ISO_8859_1);
+        return hash(identity.address() + stored);
     }
 
     public static Optional<HashedState> parse(String text) {
