@@ -23,87 +23,98 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** {@code Email/set}. All updates and destructions are one call to the node. RFC 8621 §4.6 */
 final class EmailSet {
-    private EmailSet() {}
+    private final MailCall call;
+    private final EmailChanges changes;
+    private final SetCall results;
+
+    /** The updates and destructions that the node is to make. */
+    private final List<EmailPatch> patches = new ArrayList<>();
+
+    /** By their JSON, as clients often send the same patch for many emails. */
+    private final Map<JsonNode, EmailPatch> parsed = new HashMap<>();
+
+    private EmailSet(MailCall call) {
+        call.allowChange(SetCall.ARGUMENTS);
+        this.call = call;
+        changes = call.account().change(call.ifInState());
+        results = new SetCall(call.arguments(), call.request().chain());
+    }
 
     static JsonNode run(MailCall call) {
-        call.allowChange(SetCall.ARGUMENTS);
-        EmailChanges changes = call.account().change(call.ifInState());
-        var results = new SetCall(call.arguments(), call.request().chain());
+        return new EmailSet(call).answer();
+    }
+
+    private JsonNode answer() {
         results.createEach(new EmailCreation(call, changes)::create);
         Set<String> destroys = new LinkedHashSet<>(results.destroys());
-        List<EmailPatch> patches = new ArrayList<>();
-        Map<JsonNode, EmailPatch> parsed = new HashMap<>();
-        results.updates()
-                .forEach((id, it) ->
-                        SetCall.attempt(
-                                        () -> {
-                                            EmailId email =
-                                                    ObjectIds.email(id)
-                                                            .orElseThrow(SetError::notFound);
-                                            if (destroys.contains(id)) {
-                                                throw new SetError(
-                                                        "willDestroy",
-                                                        "The same call destroys the email");
-                                            }
-                                            EmailPatch same = parsed.get(it.json());
-                                            patches.add(
-                                                    same == null
-                                                            ? patch(call, email, it, parsed)
-                                                            : new EmailPatch(
-                                                                    email,
-                                                                    false,
-                                                                    same.keywords(),
-                                                                    same.mailboxes()));
-                                        })
-                                .ifPresent(
-                                        error -> results.refuse(SetCall.NOT_UPDATED, id, error)));
-        destroys.forEach(id ->
-                ObjectIds.email(id)
-                        .map(EmailPatch::destroying)
-                        .ifPresentOrElse(
-                                patches::add,
-                                () ->
-                                        results.refuse(
-                                                SetCall.NOT_DESTROYED, id, SetError.notFound())));
+        results.updates().forEach((id, patch) -> planUpdate(id, patch, destroys));
+        destroys.forEach(this::planDestruction);
+        // Even without patches, one call must reach the node, which checks ifInState.
         Map<EmailId, SetError> refused =
                 patches.isEmpty() && changes.hasBegun() ? Map.of() : changes.set(patches);
-        for (EmailPatch it : patches) {
-            String id = ObjectIds.of(it.id());
-            SetError error = refused.get(it.id());
+        report(refused);
+        return call.changed(changes.oldState(), call.state(), results);
+    }
+
+    private void planUpdate(String id, Given patch, Set<String> destroys) {
+        SetCall.attempt(() -> patches.add(update(id, patch, destroys)))
+                .ifPresent(error -> results.refuse(SetCall.NOT_UPDATED, id, error));
+    }
+
+    private EmailPatch update(String id, Given patch, Set<String> destroys) {
+        EmailId email = ObjectIds.email(id).orElseThrow(SetError::notFound);
+        if (destroys.contains(id)) {
+            throw new SetError("willDestroy", "The same call destroys the email");
+        }
+        EmailPatch same = parsed.get(patch.json());
+        return same == null
+                ? parse(email, patch)
+                : new EmailPatch(email, false, same.keywords(), same.mailboxes());
+    }
+
+    private void planDestruction(String id) {
+        Optional<EmailId> email = ObjectIds.email(id);
+        if (email.isPresent()) {
+            patches.add(EmailPatch.destroying(email.get()));
+        } else {
+            results.refuse(SetCall.NOT_DESTROYED, id, SetError.notFound());
+        }
+    }
+
+    private void report(Map<EmailId, SetError> refused) {
+        for (EmailPatch patch : patches) {
+            String id = ObjectIds.of(patch.id());
+            SetError error = refused.get(patch.id());
             if (error != null) {
                 results.refuse(
-                        it.destroys() ? SetCall.NOT_DESTROYED : SetCall.NOT_UPDATED, id, error);
-            } else if (it.destroys()) {
+                        patch.destroys() ? SetCall.NOT_DESTROYED : SetCall.NOT_UPDATED, id, error);
+            } else if (patch.destroys()) {
                 results.destroyed(id);
             } else {
                 results.updated(id, Ijson.object());
             }
         }
-        return call.changed(changes.oldState(), call.state(), results);
     }
 
-    /** Remembers a patch that means the same for each email. */
-    private static EmailPatch patch(
-            MailCall call, EmailId id, Given given, Map<JsonNode, EmailPatch> parsed) {
+    private EmailPatch parse(EmailId id, Given given) {
         var wrong = new WrongProperties();
         Map<List<String>, Given> rest = new LinkedHashMap<>(PatchObject.of(given).values());
-        var patch =
-                new EmailPatch(
-                        id,
-                        false,
-                        take("keywords", rest, wrong, EmailKeywords::storable),
-                        take("mailboxIds", rest, wrong, it -> MailboxSet.mailbox(call, it)));
+        var keywords = take("keywords", rest, wrong, EmailKeywords::storable);
+        var mailboxes =
+                take("mailboxIds", rest, wrong, mailbox -> MailboxSet.mailbox(call, mailbox));
+        var patch = new EmailPatch(id, false, keywords, mailboxes);
         if (!rest.isEmpty()) {
-            requireUnchanged(call, id, new PatchObject(rest), wrong);
+            requireUnchanged(id, new PatchObject(rest), wrong);
         }
         wrong.refuse();
-        if (rest.isEmpty()) {
+        if (rest.isEmpty()) { // other properties must be compared with each email
             parsed.put(given.json(), patch);
         }
         return patch;
@@ -117,85 +128,72 @@ final class EmailSet {
             Function<Given, T> member) {
         Given whole = paths.remove(List.of(property));
         if (whole != null) {
-            return new EmailPatch.Members<>(
-                    true,
+            Set<T> all =
                     whole.json().isNull()
                             ? Set.of()
-                            : wrong.read(whole, it -> members(it, member)).orElse(Set.of()),
-                    Set.of());
+                            : wrong.read(whole, set -> members(set, member)).orElse(Set.of());
+            return new EmailPatch.Members<>(true, all, Set.of());
         }
         var change = new EmailPatch.Members<T>(false, new HashSet<>(), new HashSet<>());
-        paths.forEach((path, it) -> {
+        paths.forEach((path, value) -> {
             if (!path.getFirst().equals(property)) {
                 return;
             }
             if (path.size() > 2) {
-                throw PatchObject.invalid(it.name() + " is not inside an object");
+                throw PatchObject.invalid(value.name() + " is not inside an object");
             }
-            var key = new Given(it.name(), TextNode.valueOf(path.getLast()));
-            if (it.json().isNull()) {
+            var key = new Given(value.name(), TextNode.valueOf(path.getLast()));
+            if (value.json().isNull()) {
                 new WrongProperties()
                         .read(key, member)
                         .ifPresent(change.removed()::add); // what cannot exist is absent already
             } else {
                 wrong.check(
-                        it.name(),
+                        value.name(),
                         () -> {
-                            requireTrue(it);
+                            requireTrue(value);
                             change.added().add(member.apply(key));
                         });
             }
         });
-        paths.keySet().removeIf(it -> it.getFirst().equals(property));
+        paths.keySet().removeIf(path -> path.getFirst().equals(property));
         return change;
     }
 
     static <T> Set<T> members(Given set, Function<Given, T> member) {
         set.properties().forEach(EmailSet::requireTrue);
         return set.properties()
-                .map(it ->
-                        member.apply(
-                                new Given(
-                                        "each key of " + set.name(), TextNode.valueOf(it.name()))))
+                .map(entry ->
+                        new Given("each key of " + set.name(), TextNode.valueOf(entry.name())))
+                .map(member)
                 .collect(Collectors.toSet());
     }
 
-    private static void requireTrue(Given it) {
-        if (!it.json().booleanValue()) {
-            throw it.invalid("true");
+    private static void requireTrue(Given value) {
+        if (!value.json().booleanValue()) {
+            throw value.invalid("true");
         }
     }
 
     /** A client may send a whole email back. RFC 8620 §5.3 */
-    private static void requireUnchanged(
-            MailCall call, EmailId id, PatchObject patch, WrongProperties wrong) {
+    private void requireUnchanged(EmailId id, PatchObject patch, WrongProperties wrong) {
         ReadEmail email =
                 call.read(call.rows(List.of(ObjectIds.of(id))))
                         .findAny()
                         .orElseThrow(SetError::notFound);
         ObjectNode before = Ijson.object();
-        patch.values().keySet().stream()
-                .map(List::getFirst)
-                .distinct()
-                .forEach(name ->
-                        wrong.check(
-                                name,
-                                () ->
-                                        before.setAll(
-                                                new EmailProperties(
-                                                                new Given(
-                                                                        "arguments",
-                                                                        Ijson.object()
-                                                                                .set(
-                                                                                        "properties",
-                                                                                        Ijson.texts(
-                                                                                                List
-                                                                                                        .of(
-                                                                                                                name)))),
-                                                                true,
-                                                                call.room())
-                                                        .of(email))));
+        List<String> names =
+                patch.values().keySet().stream().map(List::getFirst).distinct().toList();
+        for (String name : names) { // one at a time, so that each unknown property is named
+            wrong.check(name, () -> before.setAll(property(email, name)));
+        }
         patch.differences(before)
                 .forEachEntry((name, _) -> wrong.add(name, name + " cannot be changed"));
+    }
+
+    /** An object with this one property, as {@code Email/get} would return it. */
+    private ObjectNode property(ReadEmail email, String name) {
+        ObjectNode arguments = Ijson.object().set("properties", Ijson.texts(List.of(name)));
+        return new EmailProperties(new Given("arguments", arguments), true, call.room()).of(email);
     }
 }

@@ -13,6 +13,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.email.MailboxEdit;
 import io.culver.model.email.ObjectIds;
 import io.culver.model.email.SetError;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -70,24 +71,24 @@ final class MailboxSet {
         String state = call.mailboxes().state();
         Map<String, ObjectNode> after =
                 created.isEmpty() && updated.isEmpty() ? Map.of() : list(false);
-        after.forEach((id, it) -> {
-            Optional.ofNullable(created.get(id))
-                    .ifPresent(given ->
-                            results.created(given.name(), PatchObject.differing(it, given.json())));
-            Optional.ofNullable(updated.get(id))
-                    .ifPresent(given ->
-                            results.updated(
-                                    id,
-                                    PatchObject.differing(it, given)
-                                            .retain(
-                                                    given.has("name")
-                                                            ? List.of("name")
-                                                            : List.of())));
-        });
-        notCreated.forEach((id, it) -> results.refuse(SetCall.NOT_CREATED, id, it));
-        notUpdated.forEach((id, it) -> results.refuse(SetCall.NOT_UPDATED, id, it));
-        notDestroyed.forEach((id, it) -> results.refuse(SetCall.NOT_DESTROYED, id, it));
+        after.forEach(this::reportServerSet);
+        notCreated.forEach((id, error) -> results.refuse(SetCall.NOT_CREATED, id, error));
+        notUpdated.forEach((id, error) -> results.refuse(SetCall.NOT_UPDATED, id, error));
+        notDestroyed.forEach((id, error) -> results.refuse(SetCall.NOT_DESTROYED, id, error));
         return call.changed(changes.oldState().map(it -> it + oldSuffix), state, results);
+    }
+
+    /** Adds to the response what the stored mailbox has other than the client has sent. */
+    private void reportServerSet(String id, ObjectNode stored) {
+        Given creation = created.get(id);
+        if (creation != null) {
+            results.created(creation.name(), PatchObject.differing(stored, creation.json()));
+        }
+        JsonNode patch = updated.get(id);
+        if (patch != null) {
+            List<String> reported = patch.has("name") ? List.of("name") : List.of();
+            results.updated(id, PatchObject.differing(stored, patch).retain(reported));
+        }
     }
 
     private Optional<MailboxId> commit(List<MailboxEdit> edits) {
@@ -105,56 +106,61 @@ final class MailboxSet {
                 .collect(Collectors.toMap(it -> it.path("id").asText(), ObjectNode.class::cast));
     }
 
+    /**
+     * Tries each edit that has not succeeded yet. Only the refusals of the last pass are reported.
+     */
     private void pass() {
         notCreated.clear();
         notUpdated.clear();
         notDestroyed.clear();
-        for (Given it : results.creates()) {
-            if (!created.containsValue(it)) {
-                SetCall.attempt(
-                                () -> {
-                                    String id =
-                                            ObjectIds.of(
-                                                    commit(List.of(edit(Optional.empty(), it)))
-                                                            .orElseThrow());
-                                    created.put(id, it);
-                                    results.created(it.name(), Ijson.object().put("id", id));
-                                })
-                        .ifPresent(error -> notCreated.put(it.name(), error));
+        for (Given values : results.creates()) {
+            if (!created.containsValue(values)) {
+                SetCall.attempt(() -> create(values))
+                        .ifPresent(error -> notCreated.put(values.name(), error));
             }
         }
         Map<String, Given> updates = results.updates();
         updates.keySet().removeAll(updated.keySet());
-        if (updates.keySet().stream()
-                .anyMatch(it ->
-                        before.isEmpty() || (created.containsKey(it) && !before.containsKey(it)))) {
-            list(updates.values().stream()
-                            .anyMatch(
-                                    it -> MailboxObjects.COUNTS.stream().anyMatch(it.json()::has)))
-                    .forEach(before::putIfAbsent);
-        }
-        updates.forEach((id, it) ->
-                SetCall.attempt(() -> update(Map.of(id, it)))
+        rememberBefore(updates);
+        updates.forEach((id, patch) ->
+                SetCall.attempt(() -> update(Map.of(id, patch)))
                         .ifPresent(error -> notUpdated.put(id, error)));
         for (String id : results.destroys()) {
             if (!destroyed.contains(id)) {
-                SetCall.attempt(
-                                () -> {
-                                    var _ =
-                                            commit(
-                                                    List.of(
-                                                            MailboxEdit.destroying(
-                                                                    ObjectIds.mailbox(id)
-                                                                            .orElseThrow(
-                                                                                    SetError
-                                                                                            ::notFound),
-                                                                    removesEmails)));
-                                    destroyed.add(id);
-                                    results.destroyed(id);
-                                })
-                        .ifPresent(error -> notDestroyed.put(id, error));
+                SetCall.attempt(() -> destroy(id)).ifPresent(error -> notDestroyed.put(id, error));
             }
         }
+    }
+
+    private void create(Given values) {
+        MailboxEdit edit = edit(Optional.empty(), values);
+        String id = ObjectIds.of(commit(List.of(edit)).orElseThrow());
+        created.put(id, values);
+        results.created(values.name(), Ijson.object().put("id", id));
+    }
+
+    private void destroy(String id) {
+        MailboxId mailbox = ObjectIds.mailbox(id).orElseThrow(SetError::notFound);
+        var _ = commit(List.of(MailboxEdit.destroying(mailbox, removesEmails)));
+        destroyed.add(id);
+        results.destroyed(id);
+    }
+
+    /**
+     * Lists the mailboxes before the first update, and again to update one that this call has
+     * created since.
+     */
+    private void rememberBefore(Map<String, Given> updates) {
+        Predicate<String> isUnlisted =
+                id -> before.isEmpty() || (created.containsKey(id) && !before.containsKey(id));
+        if (updates.keySet().stream().anyMatch(isUnlisted)) {
+            boolean withCounts = updates.values().stream().anyMatch(MailboxSet::hasCounts);
+            list(withCounts).forEach(before::putIfAbsent);
+        }
+    }
+
+    private static boolean hasCounts(Given patch) {
+        return MailboxObjects.COUNTS.stream().anyMatch(patch.json()::has);
     }
 
     /**
@@ -162,67 +168,60 @@ final class MailboxSet {
      */
     private void swap() {
         Map<String, Given> updates = results.updates();
-        updates.keySet()
-                .retainAll(
-                        notUpdated.entrySet().stream()
-                                .filter(it ->
-                                        Set.of(List.of("name"), List.of("role"))
-                                                .contains(it.getValue().names()))
-                                .map(Map.Entry::getKey)
-                                .toList());
+        updates.keySet().removeIf(id -> !isRefusedForNameOrRole(id));
         if (updates.size() > 1 && SetCall.attempt(() -> update(updates)).isEmpty()) {
             notUpdated.keySet().removeAll(updates.keySet());
         }
     }
 
+    private boolean isRefusedForNameOrRole(String id) {
+        SetError error = notUpdated.get(id);
+        return error != null && Set.of(List.of("name"), List.of("role")).contains(error.names());
+    }
+
+    /** Commits all of these patches together. */
     private void update(Map<String, Given> patches) {
-        var _ =
-                commit(
-                        patches.entrySet().stream()
-                                .map(it ->
-                                        edit(
-                                                ObjectIds.mailbox(it.getKey()),
-                                                new Given(
-                                                        "the patch",
-                                                        PatchObject.of(it.getValue())
-                                                                .differences(
-                                                                        Optional.ofNullable(
-                                                                                        before.get(
-                                                                                                it
-                                                                                                        .getKey()))
-                                                                                .orElseThrow(
-                                                                                        SetError
-                                                                                                ::notFound)))))
-                                .toList());
-        patches.forEach((id, it) -> {
-            updated.put(id, it.json());
+        List<MailboxEdit> edits = new ArrayList<>();
+        patches.forEach(
+                (id, patch) -> edits.add(edit(ObjectIds.mailbox(id), differences(id, patch))));
+        var _ = commit(edits);
+        patches.forEach((id, patch) -> {
+            updated.put(id, patch.json());
             results.updated(id, Ijson.object());
         });
     }
 
+    /** Drops what the patch leaves as it is: a client may send a whole mailbox back. */
+    private Given differences(String id, Given given) {
+        PatchObject patch = PatchObject.of(given);
+        ObjectNode mailbox = before.get(id);
+        if (mailbox == null) {
+            throw SetError.notFound();
+        }
+        return new Given("the patch", patch.differences(mailbox));
+    }
+
     private MailboxEdit edit(Optional<MailboxId> id, Given values) {
         WrongProperties wrong = new WrongProperties().allow(values, MUTABLE);
-        Predicate<String> isSet = it -> id.isEmpty() || values.json().has(it);
+        // A new mailbox gets the default of each missing property; an update leaves those alone.
+        Predicate<String> isSet = property -> id.isEmpty() || values.json().has(property);
+        Optional<String> name =
+                isSet.test("name") ? wrong.read(values.get("name"), Given::text) : Optional.empty();
+        var parent =
+                new MailboxEdit.Parent(
+                        wrong.find(values, "parentId", given -> mailbox(call, given)));
+        String role = wrong.find(values, "role", Given::id).orElse("");
+        int sortOrder = wrong.find(values, "sortOrder", MailboxSet::order).orElse(0);
+        boolean isSubscribed = wrong.find(values, "isSubscribed", Given::bool).orElse(true);
         var edit =
                 new MailboxEdit(
                         id.isEmpty() ? MailboxEdit.Kind.CREATE : MailboxEdit.Kind.UPDATE,
                         id,
-                        isSet.test("name")
-                                ? wrong.read(values.get("name"), Given::text)
-                                : Optional.empty(),
-                        Optional.of(
-                                        new MailboxEdit.Parent(
-                                                wrong.find(
-                                                        values,
-                                                        "parentId",
-                                                        it -> mailbox(call, it))))
-                                .filter(_ -> isSet.test("parentId")),
-                        Optional.of(wrong.find(values, "role", Given::id).orElse(""))
-                                .filter(_ -> isSet.test("role")),
-                        Optional.of(wrong.find(values, "sortOrder", MailboxSet::order).orElse(0))
-                                .filter(_ -> isSet.test("sortOrder")),
-                        Optional.of(wrong.find(values, "isSubscribed", Given::bool).orElse(true))
-                                .filter(_ -> isSet.test("isSubscribed")));
+                        name,
+                        Optional.of(parent).filter(_ -> isSet.test("parentId")),
+                        Optional.of(role).filter(_ -> isSet.test("role")),
+                        Optional.of(sortOrder).filter(_ -> isSet.test("sortOrder")),
+                        Optional.of(isSubscribed).filter(_ -> isSet.test("isSubscribed")));
         wrong.refuse();
         return edit;
     }
