@@ -141,108 +141,105 @@ final class NewBody {
                 _ -> {
                     NewHeader header = header(part);
                     ContentType type = type(part, header, textType);
-                    var parameters = new ParameterList();
-                    part.find("name")
-                            .map(NewHeader::oneLine)
-                            .ifPresent(name -> {
-                                parameters.set("filename", name, "utf-8");
-                                type.getParameterList().set("name", name, "utf-8");
-                            });
-                    part.find("disposition")
-                            .map(it -> NewHeader.matching(it, TOKEN, "a word"))
-                            .or(() ->
-                                    Optional.of(disposition)
-                                            .filter(it ->
-                                                    !it.isEmpty()
-                                                            && !header.has("content-disposition")))
-                            .ifPresent(it ->
-                                    header.add(
-                                            "Content-Disposition",
-                                            new ContentDisposition(it, parameters).toString()));
+                    addNameAndDisposition(part, header, type, disposition);
                     return content(part, header, type, depth);
                 });
     }
 
+    /**
+     * Writes the file name into both the type and the disposition, as mail programs differ in which
+     * they read.
+     *
+     * @param fallback the disposition of a part that names none; empty for no such field
+     */
+    private static void addNameAndDisposition(
+            Given part, NewHeader header, ContentType type, String fallback) {
+        var parameters = new ParameterList();
+        Optional<String> name = part.find("name").map(NewHeader::oneLine);
+        if (name.isPresent()) {
+            parameters.set("filename", name.get(), "utf-8");
+            type.getParameterList().set("name", name.get(), "utf-8");
+        }
+        Optional<String> disposition =
+                part.find("disposition").map(given -> NewHeader.matching(given, TOKEN, "a word"));
+        if (disposition.isPresent()
+                || (!fallback.isEmpty() && !header.has("content-disposition"))) {
+            var field = new ContentDisposition(disposition.orElse(fallback), parameters);
+            header.add("Content-Disposition", field.toString());
+        }
+    }
+
     private NewHeader header(Given part) {
         var header = new NewHeader();
-        part.properties()
-                .filter(it -> !it.json().isNull())
-                .forEach(it ->
-                        wrong.check(
-                                part.name() + "/" + it.name(),
-                                () -> {
-                                    switch (it.name()) {
-                                        case "partId",
-                                                "blobId",
-                                                "subParts",
-                                                "type",
-                                                "name",
-                                                "disposition" -> {}
-                                        case "size", "charset" -> {
-                                            if (part.find("partId").isPresent()) {
-                                                throw it.invalid("left out beside partId");
-                                            }
-                                        }
-                                        case "cid" ->
-                                                header.add("Content-ID", NewHeader.bracketed(it));
-                                        case "location" ->
-                                                header.add(
-                                                        "Content-Location",
-                                                        NewHeader.matching(it, "[!-~]++", "a URI"));
-                                        case "language" -> {
-                                            if (!it.list().isEmpty()) {
-                                                header.add(
-                                                        "Content-Language",
-                                                        NewHeader.joined(
-                                                                it,
-                                                                ", ",
-                                                                tag ->
-                                                                        NewHeader.matching(
-                                                                                tag,
-                                                                                TOKEN,
-                                                                                "a language tag")));
-                                            }
-                                        }
-                                        default -> {
-                                            HeaderName name = HeaderName.parse(it.name());
-                                            if (name.field()
-                                                    .equalsIgnoreCase(
-                                                            "Content-Transfer-Encoding")) {
-                                                throw it.invalid("left out");
-                                            }
-                                            header.add(name, it);
-                                        }
-                                    }
-                                }));
+        for (Given property : part.properties().toList()) {
+            if (!property.json().isNull()) {
+                String path = part.name() + "/" + property.name();
+                wrong.check(path, () -> addField(header, part, property));
+            }
+        }
         return header;
+    }
+
+    /** Adds the header field that a property of a part stands for, if there is one. */
+    private static void addField(NewHeader header, Given part, Given property) {
+        switch (property.name()) {
+            case "partId", "blobId", "subParts", "type", "name", "disposition" -> {} // read later
+            case "size", "charset" -> {
+                if (part.find("partId").isPresent()) {
+                    throw property.invalid("left out beside partId");
+                }
+            }
+            case "cid" -> header.add("Content-ID", NewHeader.bracketed(property));
+            case "location" ->
+                    header.add(
+                            "Content-Location", NewHeader.matching(property, "[!-~]++", "a URI"));
+            case "language" -> {
+                if (!property.list().isEmpty()) {
+                    header.add("Content-Language", languages(property));
+                }
+            }
+            default -> {
+                HeaderName name = HeaderName.parse(property.name());
+                if (name.field().equalsIgnoreCase("Content-Transfer-Encoding")) {
+                    throw property.invalid("left out"); // NewPart chooses the encoding
+                }
+                header.add(name, property);
+            }
+        }
+    }
+
+    private static String languages(Given tags) {
+        return NewHeader.joined(
+                tags, ", ", tag -> NewHeader.matching(tag, TOKEN, "a language tag"));
     }
 
     private static ContentType type(Given part, NewHeader header, String textType) {
         String text =
                 part.find("type")
-                        .map(it -> NewHeader.matching(it, "[ -~]{1,998}", "a media type"))
+                        .map(given -> NewHeader.matching(given, "[ -~]{1,998}", "a media type"))
                         .or(() -> header.take("content-type"))
-                        .orElse(
-                                !part.json().path("subParts").isEmpty()
-                                        ? "multipart/mixed"
-                                        : part.find("partId").isPresent()
-                                                        || part.name().matches("(text|html)Body/0")
-                                                ? textType
-                                                : "application/octet-stream");
+                        .orElse(defaultType(part, textType));
         try {
             var type = new ContentType(text);
             if (type.getParameterList() == null) {
                 type.setParameterList(new ParameterList());
             }
             part.find("charset")
-                    .ifPresent(it ->
-                            type.setParameter(
-                                    "charset",
-                                    NewHeader.matching(it, TOKEN, "the name of a charset")));
+                    .map(given -> NewHeader.matching(given, TOKEN, "the name of a charset"))
+                    .ifPresent(charset -> type.setParameter("charset", charset));
             return type;
         } catch (ParseException _) {
             throw part.get("type").invalid("a media type");
         }
+    }
+
+    private static String defaultType(Given part, String textType) {
+        if (!part.json().path("subParts").isEmpty()) {
+            return "multipart/mixed";
+        }
+        boolean isText =
+                part.find("partId").isPresent() || part.name().matches("(text|html)Body/0");
+        return isText ? textType : "application/octet-stream";
     }
 
     private NewPart content(Given part, NewHeader header, ContentType type, int depth) {
