@@ -66,27 +66,30 @@ public final class Blobs {
                         .skip(1)
                         .map(Integer::valueOf)
                         .collect(Collectors.toCollection(ArrayDeque::new));
-        Optional<Supplier<InputStream>> blob =
-                (name.group(1) == null
-                                ? uploaded(name.group(2))
-                                : stored(
-                                        account,
-                                        new EmailId(Long.parseLong(name.group(1))),
-                                        Optional.ofNullable(parts.poll())))
-                        .map(it -> () -> counted(it.get()));
+        Optional<Supplier<InputStream>> source;
+        if (name.group(1) == null) {
+            source = uploaded(name.group(2));
+        } else {
+            // The structure of a stored email is known, so its part is found without parsing.
+            var email = new EmailId(Long.parseLong(name.group(1)));
+            source = stored(account, email, Optional.ofNullable(parts.poll()));
+        }
+        Optional<Supplier<InputStream>> blob = source.map(octets -> () -> counted(octets.get()));
         for (int number : parts) {
-            blob =
-                    blob.flatMap(message ->
-                            leaf(parse(message.get()).structure(), number)
-                                    .map(part ->
-                                            () ->
-                                                    EmailContents.encoding(part)
-                                                            .decode(
-                                                                    cut(
-                                                                            message.get(),
-                                                                            part.body()))));
+            blob = blob.flatMap(message -> partOf(message, number));
         }
         return blob;
+    }
+
+    /** Reads the message once to find the part, and again whenever the part is opened. */
+    private static Optional<Supplier<InputStream>> partOf(
+            Supplier<InputStream> message, int number) {
+        BodyPart structure = parse(message.get()).structure();
+        return leaf(structure, number).map(part -> () -> decoded(message.get(), part));
+    }
+
+    private static InputStream decoded(InputStream message, BodyPart part) {
+        return EmailContents.encoding(part).decode(cut(message, part.body()));
     }
 
     private Optional<Supplier<InputStream>> uploaded(String key) {

@@ -20,7 +20,6 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
  * The texts that a call requests. RFC 8621 §4.2
@@ -69,13 +68,7 @@ record BodyValues(
             String charset = fields.parameter("charset").map(RawText::octets).orElse("us-ascii");
             boolean isSound =
                     TransferEncoding.of(fields.encoding()).isPresent()
-                            && IntStream.range(0, isWhole ? 1 : WIDEST)
-                                    .anyMatch(split ->
-                                            Charsets.decodeStrictly(
-                                                            Arrays.copyOf(
-                                                                    octets, octets.length - split),
-                                                            charset)
-                                                    .isPresent());
+                            && isValid(octets, charset, isWhole);
             return Ijson.object()
                     .put("value", cut)
                     .put("isEncodingProblem", !isSound)
@@ -83,6 +76,18 @@ record BodyValues(
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Octets that are not the whole text may end inside a character, which is no fault. */
+    private static boolean isValid(byte[] octets, String charset, boolean isWhole) {
+        int mostDropped = isWhole ? 0 : WIDEST - 1;
+        for (int dropped = 0; dropped <= mostDropped; dropped++) {
+            byte[] rest = Arrays.copyOf(octets, octets.length - dropped);
+            if (Charsets.decodeStrictly(rest, charset).isPresent()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Between characters, and outside of tags. */

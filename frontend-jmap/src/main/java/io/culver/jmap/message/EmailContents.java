@@ -90,28 +90,24 @@ public final class EmailContents {
                     .getFirst();
         }
         if (beginnings.isEmpty()) {
-            emails.forEach((mailbox, some) -> {
-                Iterator<byte[]> read =
-                        read(
-                                        mailbox,
-                                        some.stream()
-                                                .map(it ->
-                                                        new ContentRange(
-                                                                it.id(),
-                                                                new Span(
-                                                                        0,
-                                                                        Math.min(
-                                                                                BEGINNING,
-                                                                                it.size()))))
-                                                .toList())
-                                .iterator();
-                some.forEach(it -> beginnings.put(it.id(), read.next()));
-            });
+            emails.forEach(this::readBeginnings);
         }
         return Arrays.copyOfRange(
                 Objects.requireNonNull(beginnings.get(email.id())),
                 (int) span.offset(),
                 (int) span.end());
+    }
+
+    private void readBeginnings(MailboxId mailbox, List<EmailRow> rows) {
+        List<ContentRange> ranges = rows.stream().map(EmailContents::beginningOf).toList();
+        Iterator<byte[]> octets = read(mailbox, ranges).iterator();
+        for (EmailRow row : rows) {
+            beginnings.put(row.id(), octets.next());
+        }
+    }
+
+    private static ContentRange beginningOf(EmailRow email) {
+        return new ContentRange(email.id(), new Span(0, Math.min(BEGINNING, email.size())));
     }
 
     private List<byte[]> read(MailboxId mailbox, List<ContentRange> ranges) {

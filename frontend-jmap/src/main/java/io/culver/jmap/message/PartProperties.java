@@ -59,39 +59,13 @@ final class PartProperties {
                             Ijson.text(email.partId(part).map(it -> email.blobId() + "-" + it));
             case "size" -> (email, part) -> LongNode.valueOf(email.size(part));
             case "name" -> (_, part) -> Ijson.text(MessageText.fileName(part.fields()));
-            case "type" ->
-                    text(it ->
-                            Optional.of((it.type() + "/" + it.subtype()).toLowerCase(Locale.ROOT)));
-            case "charset" ->
-                    text(it ->
-                            it.parameter("charset")
-                                    .map(RawText::octets)
-                                    .or(() -> Optional.of("us-ascii"))
-                                    .filter(_ -> it.type().octets().equalsIgnoreCase("text")));
-            case "disposition" ->
-                    text(it ->
-                            it.disposition()
-                                    .map(given -> given.type().octets().toLowerCase(Locale.ROOT)));
+            case "type" -> text(fields -> Optional.of(mediaType(fields)));
+            case "charset" -> text(PartProperties::charset);
+            case "disposition" -> text(PartProperties::disposition);
             case "cid" ->
-                    (_, part) ->
-                            Ijson.text(
-                                    part.fields()
-                                            .id()
-                                            .map(it ->
-                                                    new WrittenField(name, it)
-                                                            .bracketed().stream()
-                                                                    .findFirst()
-                                                                    .orElse(
-                                                                            WrittenField.utf8(
-                                                                                    it.octets()))));
-            case "language" ->
-                    (_, part) ->
-                            Ijson.texts(
-                                    part.fields().languages().stream()
-                                            .map(RawText::octets)
-                                            .toList());
-            case "location" ->
-                    text(it -> it.location().map(uri -> uri.octets().replaceAll("[ \\t]", "")));
+                    (_, part) -> Ijson.text(part.fields().id().map(PartProperties::contentId));
+            case "language" -> (_, part) -> Ijson.texts(languages(part.fields()));
+            case "location" -> text(PartProperties::location);
             case "subParts" -> (_, _) -> NullNode.instance;
             default -> {
                 Function<List<WrittenField>, JsonNode> field = HeaderProperties.of(name, room);
@@ -103,5 +77,35 @@ final class PartProperties {
     private static BiFunction<ReadEmail, BodyPart, JsonNode> text(
             Function<BodyFields, Optional<String>> octets) {
         return (_, part) -> Ijson.text(octets.apply(part.fields()).map(WrittenField::utf8));
+    }
+
+    private static String mediaType(BodyFields fields) {
+        return (fields.type() + "/" + fields.subtype()).toLowerCase(Locale.ROOT);
+    }
+
+    /** Only text has a charset, which is US-ASCII unless the part names one. */
+    private static Optional<String> charset(BodyFields fields) {
+        String charset = fields.parameter("charset").map(RawText::octets).orElse("us-ascii");
+        boolean isText = fields.type().octets().equalsIgnoreCase("text");
+        return isText ? Optional.of(charset) : Optional.empty();
+    }
+
+    private static Optional<String> disposition(BodyFields fields) {
+        return fields.disposition().map(given -> given.type().octets().toLowerCase(Locale.ROOT));
+    }
+
+    /** The id inside the angle brackets, or the whole value if the sender has left those out. */
+    private static String contentId(RawText value) {
+        List<String> ids = new WrittenField("cid", value).bracketed();
+        return ids.isEmpty() ? WrittenField.utf8(value.octets()) : ids.getFirst();
+    }
+
+    private static List<String> languages(BodyFields fields) {
+        return fields.languages().stream().map(RawText::octets).toList();
+    }
+
+    /** A URI has no white space: any in the field comes from folding. */
+    private static Optional<String> location(BodyFields fields) {
+        return fields.location().map(uri -> uri.octets().replaceAll("[ \\t]", ""));
     }
 }

@@ -1,5 +1,6 @@
 package io.culver.jmap.message;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
@@ -18,6 +19,7 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -42,21 +44,19 @@ public final class Snippets {
 
     public Snippets(EmailFilter filter) {
         List<SearchCriteria.OfText> all = wanted(filter, true).toList();
-        inSubject =
-                pattern(
-                        all.stream()
-                                .filter(it ->
-                                        it instanceof SearchCriteria.Text
-                                                || (it
-                                                                instanceof
-                                                                SearchCriteria.Header(var field, _)
-                                                        && field.equalsIgnoreCase("subject"))));
-        inBody =
-                pattern(
-                        all.stream()
-                                .filter(it ->
-                                        it instanceof SearchCriteria.Text
-                                                || it instanceof SearchCriteria.Body));
+        inSubject = pattern(all.stream().filter(Snippets::searchesSubject));
+        inBody = pattern(all.stream().filter(Snippets::searchesBody));
+    }
+
+    private static boolean searchesSubject(SearchCriteria.OfText criterion) {
+        if (criterion instanceof SearchCriteria.Header(var field, _)) {
+            return field.equalsIgnoreCase("subject");
+        }
+        return criterion instanceof SearchCriteria.Text;
+    }
+
+    private static boolean searchesBody(SearchCriteria.OfText criterion) {
+        return criterion instanceof SearchCriteria.Text || criterion instanceof SearchCriteria.Body;
     }
 
     private static Stream<SearchCriteria.OfText> wanted(EmailFilter filter, boolean isWanted) {
@@ -89,35 +89,38 @@ public final class Snippets {
 
     public ObjectNode of(ReadEmail email, RequestRooms.Room room) {
         Optional<String> subject =
-                inSubject.flatMap(pattern ->
-                        Optional.ofNullable(
-                                        HeaderProperties.of("header:Subject:asText", room)
-                                                .apply(email.header(email.structure(), room))
-                                                .textValue())
-                                .filter(pattern.asPredicate())
-                                .map(it -> marked(it, pattern, Integer.MAX_VALUE)));
-        Optional<String> preview =
-                inBody.flatMap(pattern ->
-                        Stream.concat(email.lists().text().stream(), email.lists().html().stream())
-                                .distinct()
-                                .limit(READ_PARTS)
-                                .flatMap(it -> preview(text(email, it), pattern).stream())
-                                .findFirst());
+                inSubject.flatMap(pattern -> markedSubject(email, pattern, room));
+        Optional<String> preview = inBody.flatMap(pattern -> firstPreview(email, pattern));
         return Ijson.object()
                 .put("emailId", ObjectIds.of(email.row().orElseThrow().id()))
                 .put("subject", subject.orElse(null))
                 .put("preview", preview.orElse(null));
     }
 
+    private static Optional<String> markedSubject(
+            ReadEmail email, Pattern pattern, RequestRooms.Room room) {
+        JsonNode subject =
+                HeaderProperties.of("header:Subject:asText", room)
+                        .apply(email.header(email.structure(), room));
+        return Optional.ofNullable(subject.textValue())
+                .filter(pattern.asPredicate())
+                .map(text -> marked(text, pattern, Integer.MAX_VALUE));
+    }
+
+    /** Reads no further part once one has a match. */
+    private static Optional<String> firstPreview(ReadEmail email, Pattern pattern) {
+        return Stream.concat(email.lists().text().stream(), email.lists().html().stream())
+                .distinct()
+                .limit(READ_PARTS)
+                .flatMap(part -> preview(text(email, part), pattern).stream())
+                .findFirst();
+    }
+
     private static String text(ReadEmail email, BodyPart part) {
         try {
-            Optional<Reader> text =
-                    PartText.of(
-                            part.fields(),
-                            email.open(
-                                    new Span(
-                                            part.body().offset(),
-                                            Math.min(READ_OCTETS, part.body().length()))));
+            var beginning =
+                    new Span(part.body().offset(), Math.min(READ_OCTETS, part.body().length()));
+            Optional<Reader> text = PartText.of(part.fields(), email.open(beginning));
             return text.isEmpty() ? "" : oneLine(text.get().readAllAsString());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -125,21 +128,21 @@ public final class Snippets {
     }
 
     private static Optional<String> preview(String text, Pattern pattern) {
-        return pattern.matcher(text)
-                .results()
-                .findFirst()
-                .map(first -> {
-                    int space = text.indexOf(' ', first.start() - CONTEXT);
-                    return marked(
-                            text.substring(
-                                    first.start() <= CONTEXT
-                                            ? 0
-                                            : space < 0
-                                                    ? first.start()
-                                                    : Math.min(first.start(), space + 1)),
-                            pattern,
-                            PREVIEW_OCTETS);
-                });
+        Matcher match = pattern.matcher(text);
+        if (!match.find()) {
+            return Optional.empty();
+        }
+        String shown = text.substring(previewStart(text, match.start()));
+        return Optional.of(marked(shown, pattern, PREVIEW_OCTETS));
+    }
+
+    /** The first word that begins in the context of the match, or else the match itself. */
+    private static int previewStart(String text, int match) {
+        if (match <= CONTEXT) {
+            return 0;
+        }
+        int space = text.indexOf(' ', match - CONTEXT);
+        return space < 0 ? match : Math.min(match, space + 1);
     }
 
     /** Is cut between characters, and closes its last mark. */
