@@ -28,14 +28,9 @@ public final class BlobMethods {
 
     /** The same call, for the account that it copies from. */
     static MailCall source(MailCall call) {
-        var from =
-                new MailCall(
-                        call.arguments(),
-                        call.request()
-                                .account(
-                                        call.arguments().get("fromAccountId"),
-                                        "fromAccountNotFound"),
-                        call.request());
+        Given id = call.arguments().get("fromAccountId");
+        AccountEmails account = call.request().account(id, "fromAccountNotFound");
+        var from = new MailCall(call.arguments(), account, call.request());
         var _ =
                 MethodError.naming(
                         Map.of(MailError.NO_SUCH_ACCOUNT, "fromAccountNotFound"), from::state);
@@ -60,17 +55,21 @@ public final class BlobMethods {
                         .putNull("copied")
                         .putNull("notCopied");
         for (String id : ids(call)) {
-            SetCall.attempt(
-                            () -> {
-                                InputStream blob =
-                                        blobs.find(from, id).orElseThrow(SetError::notFound).get();
-                                String copy = blobs.upload(blob::transferTo);
-                                response.withObjectProperty("copied").put(id, copy);
-                            })
-                    .ifPresent(it ->
-                            response.withObjectProperty("notCopied").set(id, SetCall.json(it)));
+            Optional<SetError> refusal =
+                    SetCall.attempt(() -> {
+                        String copy = upload(blobs, from, id);
+                        response.withObjectProperty("copied").put(id, copy);
+                    });
+            refusal.ifPresent(
+                    error -> response.withObjectProperty("notCopied").set(id, SetCall.json(error)));
         }
         return response;
+    }
+
+    /** Stores a blob again as an upload of the user, and returns the new id. */
+    private static String upload(Blobs blobs, AccountEmails from, String id) {
+        InputStream blob = blobs.find(from, id).orElseThrow(SetError::notFound).get();
+        return blobs.upload(blob::transferTo);
     }
 
     /** RFC 8621 §4.9 */
@@ -84,20 +83,20 @@ public final class BlobMethods {
             if (blob.isEmpty() || !new ImportedMessage(blob.get()).isMessage()) {
                 response.withArrayProperty(blob.isEmpty() ? "notFound" : "notParsable").add(id);
             } else {
-                response.withObjectProperty("parsed")
-                        .set(
-                                id,
-                                call.room()
-                                        .keep(() ->
-                                                properties.of(
-                                                        new ReadEmail(
-                                                                id,
-                                                                whole(
-                                                                        blob.get().get(),
-                                                                        call.room())))));
+                ObjectNode email = parsed(id, blob.get(), properties, call.room());
+                response.withObjectProperty("parsed").set(id, email);
             }
         }
         return response;
+    }
+
+    /** The message counts against the room only until its properties are made. */
+    private static ObjectNode parsed(
+            String id,
+            Supplier<InputStream> blob,
+            EmailProperties properties,
+            RequestRooms.Room room) {
+        return room.keep(() -> properties.of(new ReadEmail(id, whole(blob.get(), room))));
     }
 
     private static byte[] whole(InputStream blob, RequestRooms.Room room) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.culver.jmap.core.Given;
 import io.culver.jmap.core.Ijson;
+import io.culver.jmap.core.RequestRooms;
 import io.culver.jmap.message.EmailProperties;
 import io.culver.jmap.message.Snippets;
 import io.culver.model.EmailId;
@@ -63,13 +64,13 @@ public final class MailMethods {
                 .put("maxSizeMailboxName", MailboxName.MAX_LEVEL_OCTETS)
                 .put("maxSizeAttachmentsPerEmail", messageOctets * 7 / 10) // base64 takes the rest
                 .put("mayCreateTopLevelMailbox", mayCreate)
-                .set(
-                        "emailQuerySortOptions",
-                        Ijson.strings(
-                                Stream.concat(
-                                                EmailQueries.KEYS.keySet().stream(),
-                                                EmailQueries.SCOPES.keySet().stream())
-                                        .sorted()));
+                .set("emailQuerySortOptions", Ijson.strings(sortOptions()));
+    }
+
+    private static Stream<String> sortOptions() {
+        return Stream.concat(
+                        EmailQueries.KEYS.keySet().stream(), EmailQueries.SCOPES.keySet().stream())
+                .sorted();
     }
 
     private static JsonNode emails(MailCall call) {
@@ -92,15 +93,12 @@ public final class MailMethods {
                                 .distinct()
                                 .toList());
         List<EmailRow> rows = call.rows(ids);
-        ids.removeAll(rows.stream().map(it -> ObjectIds.of(it.id())).collect(Collectors.toSet()));
+        ids.removeAll(rows.stream().map(row -> ObjectIds.of(row.id())).collect(Collectors.toSet()));
+        RequestRooms.Room room = call.room();
+        Stream<ObjectNode> found =
+                call.read(rows).map(email -> room.keep(() -> snippets.of(email, room)));
         return call.response()
-                .<ObjectNode>set(
-                        "list",
-                        Ijson.array(
-                                call.read(rows)
-                                        .map(it ->
-                                                call.room()
-                                                        .keep(() -> snippets.of(it, call.room())))))
+                .<ObjectNode>set("list", Ijson.array(found))
                 .set("notFound", Ijson.texts(ids));
     }
 
@@ -111,15 +109,11 @@ public final class MailMethods {
     }
 
     private static List<EmailId> all(MailCall call, boolean collapsesThreads) {
-        return MailCall.bounded(
-                call.account()
-                        .query(
-                                new EmailQuery(
-                                        new EmailFilter.Group(EmailFilter.Operator.AND, List.of()),
-                                        List.of(),
-                                        collapsesThreads),
-                                new EmailQuery.Window(Optional.empty(), 0, EmailLimits.OBJECTS + 1))
-                        .ids());
+        var everything = new EmailFilter.Group(EmailFilter.Operator.AND, List.of());
+        var query = new EmailQuery(everything, List.of(), collapsesThreads);
+        // One more than the limit, so that too many are refused instead of being cut off.
+        var window = new EmailQuery.Window(Optional.empty(), 0, EmailLimits.OBJECTS + 1);
+        return MailCall.bounded(call.account().query(query, window).ids());
     }
 
     /** RFC 8621 §3 */
@@ -135,24 +129,23 @@ public final class MailMethods {
         call.account()
                 .threads(
                         ids,
-                        it -> {
+                        row -> {
                             call.room().take(128);
-                            threads.computeIfAbsent(it.thread(), _ -> new ArrayList<>()).add(it);
+                            threads.computeIfAbsent(row.thread(), _ -> new ArrayList<>()).add(row);
                         });
         return call.got(
                 threads.entrySet().stream()
-                        .map(thread ->
-                                Ijson.object()
-                                        .put("id", ObjectIds.of(thread.getKey()))
-                                        .<ObjectNode>set(
-                                                "emailIds",
-                                                Ijson.strings(
-                                                        thread.getValue().stream()
-                                                                .sorted(
-                                                                        Comparator.comparingLong(
-                                                                                EmailRow::received))
-                                                                .map(it -> ObjectIds.of(it.id()))))
-                                        .retain(wanted)));
+                        .map(entry -> thread(entry.getKey(), entry.getValue()).retain(wanted)));
+    }
+
+    private static ObjectNode thread(ThreadId id, List<EmailRow> emails) {
+        Stream<String> oldestFirst =
+                emails.stream()
+                        .sorted(Comparator.comparingLong(EmailRow::received))
+                        .map(email -> ObjectIds.of(email.id()));
+        return Ijson.object()
+                .put("id", ObjectIds.of(id))
+                .set("emailIds", Ijson.strings(oldestFirst));
     }
 
     /** RFC 8620 §5.2 */
@@ -164,24 +157,14 @@ public final class MailMethods {
             throw call.arguments().get("maxChanges").invalid("1 or more");
         }
         ObjectChanges changes = call.changes(type, since, most);
-        Function<Long, String> id =
-                it ->
-                        switch (type) {
-                            case MAILBOX -> ObjectIds.of(new MailboxId(it));
-                            case THREAD -> ObjectIds.of(new ThreadId(it));
-                            case EMAIL -> ObjectIds.of(new EmailId(it));
-                        };
+        Function<Long, String> id = number -> objectId(type, number);
+        String current =
+                type == ObjectChanges.Type.MAILBOX ? call.mailboxes().state() : call.state();
         ObjectNode response =
                 call.response()
                         .put("oldState", since)
                         .put("newState", changes.reached())
-                        .put(
-                                "hasMoreChanges",
-                                !changes.reached()
-                                        .equals(
-                                                type == ObjectChanges.Type.MAILBOX
-                                                        ? call.mailboxes().state()
-                                                        : call.state()));
+                        .put("hasMoreChanges", !changes.reached().equals(current));
         response.set("created", Ijson.strings(changes.created().stream().map(id)));
         response.set("updated", Ijson.strings(changes.updated().stream().map(id)));
         response.set("destroyed", Ijson.strings(changes.destroyed().stream().map(id)));
@@ -190,5 +173,13 @@ public final class MailMethods {
                         "updatedProperties",
                         Ijson.texts(changes.isOnlyCounts() ? MailboxObjects.COUNTS : List.of()))
                 : response;
+    }
+
+    private static String objectId(ObjectChanges.Type type, long number) {
+        return switch (type) {
+            case MAILBOX -> ObjectIds.of(new MailboxId(number));
+            case THREAD -> ObjectIds.of(new ThreadId(number));
+            case EMAIL -> ObjectIds.of(new EmailId(number));
+        };
     }
 }
