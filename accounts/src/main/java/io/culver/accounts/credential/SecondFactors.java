@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -74,21 +76,12 @@ public final class SecondFactors {
         if (!hasSeed(account, seed)) {
             long step =
                     OneTimeCode.step(seed, code, clock.instant())
-                            .orElseThrow(() ->
-                                    new MailException(
-                                            MailError.INVALID,
-                                            "The code is wrong; check the seed, and the clock of the device"));
+                            .orElseThrow(SecondFactors::wrongCode);
             permission.run();
             var factor = new SecondFactor(seed, step, List.of());
             boolean isStored =
                     credentials.add(account, factor)
-                            || credentials.change(
-                                    account,
-                                    SecondFactor.ID,
-                                    current ->
-                                            current.map(SecondFactor.class::cast)
-                                                    .filter(it -> it.seed().size() == 0)
-                                                    .map(_ -> factor));
+                            || change(account, stored -> stored.seed().size() == 0, _ -> factor);
             if (!isStored && !hasSeed(account, seed)) {
                 throw new MailException(
                         MailError.UNAVAILABLE,
@@ -96,6 +89,12 @@ public final class SecondFactors {
             }
         }
         onRevocation.accept(account, Identity.PASSWORD);
+    }
+
+    private static MailException wrongCode() {
+        return new MailException(
+                MailError.INVALID,
+                "The code is wrong; check the seed, and the clock of the device");
     }
 
     /** Fails with {@code ALREADY_EXISTS} if the account has another one. */
@@ -136,19 +135,13 @@ public final class SecondFactors {
                 Stream.generate(() -> RecoveryCode.random(random))
                         .limit(RecoveryCode.COUNT)
                         .toList();
-        if (!credentials.change(
-                account,
-                SecondFactor.ID,
-                current ->
-                        current.map(SecondFactor.class::cast)
-                                .filter(it -> it.seed().size() > 0)
-                                .map(it ->
-                                        new SecondFactor(
-                                                it.seed(),
-                                                it.lastStep(),
-                                                codes.stream()
-                                                        .map(RecoveryCode::hash)
-                                                        .toList())))) {
+        List<Octets> hashes = codes.stream().map(RecoveryCode::hash).toList();
+        boolean isRenewed =
+                change(
+                        account,
+                        factor -> factor.seed().size() > 0,
+                        factor -> new SecondFactor(factor.seed(), factor.lastStep(), hashes));
+        if (!isRenewed) {
             throw new MailException(
                     MailError.CANNOT, "Recovery codes need a second factor with one-time codes");
         }
@@ -213,17 +206,10 @@ public final class SecondFactors {
     /** Accepts each code at most once, on all nodes together. RFC 6238 §5.2 */
     private void spend(AccountId account, long step) {
         boolean isFirst =
-                credentials.change(
+                change(
                         account,
-                        SecondFactor.ID,
-                        current ->
-                                current.map(SecondFactor.class::cast)
-                                        .filter(factor -> factor.lastStep() < step)
-                                        .map(factor ->
-                                                new SecondFactor(
-                                                        factor.seed(),
-                                                        step,
-                                                        factor.recoveryCodes())));
+                        factor -> factor.lastStep() < step,
+                        factor -> new SecondFactor(factor.seed(), step, factor.recoveryCodes()));
         if (!isFirst) {
             throw new MailException(
                     MailError.AUTHENTICATION_FAILED, "The one-time code was used before");
@@ -231,20 +217,33 @@ public final class SecondFactors {
     }
 
     private void spend(AccountId account, Octets recoveryCode) {
-        if (!credentials.change(
-                account,
-                SecondFactor.ID,
-                current ->
-                        current.map(SecondFactor.class::cast)
-                                .filter(it -> it.recoveryCodes().contains(recoveryCode))
-                                .map(it ->
-                                        new SecondFactor(
-                                                it.seed(),
-                                                it.lastStep(),
-                                                it.recoveryCodes().stream()
-                                                        .filter(code -> !code.equals(recoveryCode))
-                                                        .toList())))) {
+        boolean wasUnused =
+                change(
+                        account,
+                        factor -> factor.recoveryCodes().contains(recoveryCode),
+                        factor -> without(factor, recoveryCode));
+        if (!wasUnused) {
             refuse();
         }
+    }
+
+    private static SecondFactor without(SecondFactor factor, Octets recoveryCode) {
+        List<Octets> others =
+                factor.recoveryCodes().stream().filter(code -> !code.equals(recoveryCode)).toList();
+        return new SecondFactor(factor.seed(), factor.lastStep(), others);
+    }
+
+    /**
+     * Replaces the stored second factor atomically. Returns false if there is none, or if it does
+     * not meet the condition.
+     */
+    private boolean change(
+            AccountId account,
+            Predicate<SecondFactor> condition,
+            UnaryOperator<SecondFactor> replacement) {
+        return credentials.change(
+                account,
+                SecondFactor.ID,
+                stored -> stored.map(SecondFactor.class::cast).filter(condition).map(replacement));
     }
 }
