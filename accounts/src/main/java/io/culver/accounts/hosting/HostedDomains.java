@@ -19,6 +19,8 @@ import io.culver.model.MailException;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import java.time.Clock;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +29,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 
 /** Adds, changes and removes domains. Thread-safe; any node may do each. */
@@ -215,22 +216,19 @@ public final class HostedDomains {
             rows.deleteName(domain);
             rows.find(domain).ifPresent(_ -> rows.addName(domain)); // it was added again meanwhile
         }
-        removed.ifPresent(ledger ->
-                forEachPage(
-                        domain,
-                        names -> {
-                            var _ =
-                                    Concurrently.map(
-                                            names,
-                                            it -> {
-                                                rows.setMembership(
-                                                        it.account(),
-                                                        domain,
-                                                        ledger.count(),
-                                                        Optional.empty());
-                                                return true;
-                                            });
-                        }));
+        removed.ifPresent(
+                ledger -> forEachPage(domain, names -> endMemberships(names, domain, ledger)));
+    }
+
+    private void endMemberships(List<DomainIndex.Name> names, DomainName domain, Ledger ledger) {
+        var _ =
+                Concurrently.map(
+                        names,
+                        name -> {
+                            rows.setMembership(
+                                    name.account(), domain, ledger.count(), Optional.empty());
+                            return true;
+                        });
     }
 
     /**
@@ -292,29 +290,27 @@ public final class HostedDomains {
     }
 
     private void countAll(DomainName domain, Runnable progress) {
-        forEachPage(
-                domain,
-                names ->
-                        names.stream()
-                                .gather(Gatherers.windowFixed(DomainLimits.COUNTED_AT_ONCE))
-                                .forEach(some -> {
-                                    Map<AccountId, List<LoginName>> accounts =
-                                            some.stream()
-                                                    .collect(
-                                                            Collectors.groupingBy(
-                                                                    DomainIndex.Name::account,
-                                                                    Collectors.mapping(
-                                                                            DomainIndex.Name::login,
-                                                                            Collectors.toList())));
-                                    usageUpdates.count(
-                                            domain,
-                                            accounts.entrySet().stream()
-                                                    .map(it ->
-                                                            DomainUsageUpdates.Change.none(
-                                                                    it.getKey(), it.getValue()))
-                                                    .toList());
-                                    progress.run();
-                                }));
+        forEachPage(domain, page -> countPage(domain, page, progress));
+    }
+
+    private void countPage(DomainName domain, List<DomainIndex.Name> page, Runnable progress) {
+        List<List<DomainIndex.Name>> batches =
+                page.stream().gather(Gatherers.windowFixed(DomainLimits.COUNTED_AT_ONCE)).toList();
+        for (List<DomainIndex.Name> batch : batches) {
+            usageUpdates.count(domain, unchangedAccounts(batch));
+            progress.run();
+        }
+    }
+
+    /** One entry for each account, however many of the names it has. */
+    private static List<DomainUsageUpdates.Change> unchangedAccounts(List<DomainIndex.Name> names) {
+        Map<AccountId, List<LoginName>> logins = new HashMap<>();
+        for (DomainIndex.Name name : names) {
+            logins.computeIfAbsent(name.account(), _ -> new ArrayList<>()).add(name.login());
+        }
+        return logins.entrySet().stream()
+                .map(entry -> DomainUsageUpdates.Change.none(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private void forEachPage(DomainName domain, Consumer<List<DomainIndex.Name>> visitor) {
