@@ -13,6 +13,7 @@ import io.culver.model.email.ObjectChanges;
 import io.culver.proto.mailbox.v1.EmailMailboxesResponse;
 import io.culver.proto.mailbox.v1.EmailSelection;
 import io.culver.proto.mailbox.v1.GetEmailsResponse;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
@@ -32,46 +33,31 @@ public final class EmailCodec {
                         .setFilter(encode(query.filter(), mailboxes))
                         .setCollapseThreads(query.collapsesThreads());
         for (EmailQuery.Order order : query.sort()) {
-            var next = EmailSelection.Order.newBuilder();
-            message.addSort(
-                    switch (order) {
-                        case EmailQuery.ByKey(var key, var isReverse) ->
-                                next.setKey(
-                                        SortCodec.encode(
-                                                        new SortOrder(
-                                                                List.of(
-                                                                        new SortCriterion(
-                                                                                key, isReverse))))
-                                                .getFirst());
-                        case EmailQuery.ByKeyword(var keyword, var isReverse) ->
-                                next.setKeyword(encode(keyword)).setReverseKeyword(isReverse);
-                    });
+            message.addSort(encodeOrder(order));
         }
         return message.build();
+    }
+
+    private static EmailSelection.Order.Builder encodeOrder(EmailQuery.Order order) {
+        var message = EmailSelection.Order.newBuilder();
+        return switch (order) {
+            case EmailQuery.ByKey(var key, var isReverse) -> {
+                var sort = new SortOrder(List.of(new SortCriterion(key, isReverse)));
+                yield message.setKey(SortCodec.encode(sort).getFirst());
+            }
+            case EmailQuery.ByKeyword(var keyword, var isReverse) ->
+                    message.setKeyword(encode(keyword)).setReverseKeyword(isReverse);
+        };
     }
 
     private static EmailSelection.Filter encode(EmailFilter filter, LongUnaryOperator mailboxes) {
         var message = EmailSelection.Filter.newBuilder();
         return (switch (filter) {
-                    case EmailFilter.Group(var operator, var conditions) ->
-                            message.setGroup(
-                                    EmailSelection.Group.newBuilder()
-                                            .setOperator(operator.name())
-                                            .addAllConditions(
-                                                    conditions.stream()
-                                                            .map(it -> encode(it, mailboxes))
-                                                            .toList()));
+                    case EmailFilter.Group group -> message.setGroup(encodeGroup(group, mailboxes));
                     case EmailFilter.InMailbox(var id) ->
                             message.setInMailbox(mailboxes.applyAsLong(id.value()));
                     case EmailFilter.InOtherThan(var ids) ->
-                            message.setInOtherThan(
-                                    EmailSelection.MailboxIds.newBuilder()
-                                            .addAllIds(
-                                                    ids.stream()
-                                                            .map(it ->
-                                                                    mailboxes.applyAsLong(
-                                                                            it.value()))
-                                                            .toList()));
+                            message.setInOtherThan(encodeIds(ids, mailboxes));
                     case EmailFilter.ReceivedBefore(var second) -> message.setBeforeSecond(second);
                     case EmailFilter.SmallerThan(var octets) -> message.setSmallerThan(octets);
                     case EmailFilter.Keyword it -> message.setKeyword(encode(it));
@@ -80,6 +66,24 @@ public final class EmailCodec {
                             message.setText(CriteriaCodec.encode(wanted));
                 })
                 .build();
+    }
+
+    private static EmailSelection.Group.Builder encodeGroup(
+            EmailFilter.Group group, LongUnaryOperator mailboxes) {
+        var message = EmailSelection.Group.newBuilder().setOperator(group.operator().name());
+        for (EmailFilter condition : group.conditions()) {
+            message.addConditions(encode(condition, mailboxes));
+        }
+        return message;
+    }
+
+    private static EmailSelection.MailboxIds.Builder encodeIds(
+            Collection<MailboxId> ids, LongUnaryOperator mailboxes) {
+        var message = EmailSelection.MailboxIds.newBuilder();
+        for (MailboxId id : ids) {
+            message.addIds(mailboxes.applyAsLong(id.value()));
+        }
+        return message;
     }
 
     private static EmailSelection.Keyword encode(EmailFilter.Keyword it) {
@@ -114,21 +118,19 @@ public final class EmailCodec {
 
     /** Fails with {@code INVALID}, also beyond the {@link EmailLimits}. */
     public static EmailQuery decode(EmailSelection message) {
-        EmailQuery query =
-                Malformed.unless(
-                        () ->
-                                new EmailQuery(
-                                        decode(message.getFilter()),
-                                        message.getSortList().stream()
-                                                .map(EmailCodec::decode)
-                                                .toList(),
-                                        message.getCollapseThreads()),
-                        "malformed query");
+        EmailQuery query = Malformed.unless(() -> decodeUnbounded(message), "malformed query");
         if (query.sort().size() > EmailLimits.COMPARATORS
                 || query.filter().all().count() > EmailLimits.CONDITIONS) {
             throw Malformed.refusal("too large a query");
         }
         return query;
+    }
+
+    private static EmailQuery decodeUnbounded(EmailSelection message) {
+        return new EmailQuery(
+                decode(message.getFilter()),
+                message.getSortList().stream().map(EmailCodec::decode).toList(),
+                message.getCollapseThreads());
     }
 
     private static EmailQuery.Order decode(EmailSelection.Order message) {

@@ -79,30 +79,32 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
     @Override
     public String upload(OctetWriter blob) {
         var start = UploadBlobRequest.newBuilder().setAccountId(account.id()).setOpId(op()).build();
-        return once(() ->
-                        OutgoingPieces.send(
-                                Calls.within(
-                                                CallLimits.STREAM,
-                                                JmapUsersGrpc.newBlockingV2Stub(account.channel()))
-                                        .upload(),
-                                start,
-                                it -> UploadBlobRequest.newBuilder().setOctets(it).build(),
-                                blob))
+        return once(() -> sendUpload(start, blob));
+    }
+
+    /** Returns the key of the stored blob. */
+    private String sendUpload(UploadBlobRequest start, OctetWriter blob) {
+        var stub =
+                Calls.within(CallLimits.STREAM, JmapUsersGrpc.newBlockingV2Stub(account.channel()));
+        return OutgoingPieces.send(
+                        stub.upload(),
+                        start,
+                        piece -> UploadBlobRequest.newBuilder().setOctets(piece).build(),
+                        blob)
                 .getKey();
     }
 
     @Override
     public InputStream openUpload(String key) {
-        return new Piecewise(piece ->
-                read(it ->
-                                it.readUpload(
-                                        ReadUploadRequest.newBuilder()
-                                                .setAccountId(account.id())
-                                                .setKey(key)
-                                                .setPiece(piece)
-                                                .build()))
-                        .getOctets()
-                        .toByteArray());
+        return new Piecewise(piece -> {
+            var request =
+                    ReadUploadRequest.newBuilder()
+                            .setAccountId(account.id())
+                            .setKey(key)
+                            .setPiece(piece)
+                            .build();
+            return read(stub -> stub.readUpload(request)).getOctets().toByteArray();
+        });
     }
 
     @Override
@@ -135,14 +137,15 @@ record GrpcUserServices(AccountCalls account) implements UserServices {
     @Override
     public VacationResponse setVacation(VacationResponse note) {
         return once(() ->
-                JmapUserCodec.decode(
-                        stub(CallLimits.CALL)
-                                .setVacation(
-                                        SetVacationRequest.newBuilder()
-                                                .setAccountId(account.id())
-                                                .setOpId(op())
-                                                .setNote(JmapUserCodec.encode(note))
-                                                .build())));
+                JmapUserCodec.decode(stub(CallLimits.CALL).setVacation(vacationRequest(note))));
+    }
+
+    private SetVacationRequest vacationRequest(VacationResponse note) {
+        return SetVacationRequest.newBuilder()
+                .setAccountId(account.id())
+                .setOpId(op())
+                .setNote(JmapUserCodec.encode(note))
+                .build();
     }
 
     @Override
