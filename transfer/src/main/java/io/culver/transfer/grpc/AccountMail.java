@@ -36,6 +36,7 @@ import io.culver.proto.mailbox.v1.MailboxesGrpc;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.OpenRequest;
 import io.culver.proto.mailbox.v1.ReadRequest;
+import io.culver.proto.mailbox.v1.ReadResponse;
 import io.culver.proto.mailbox.v1.SearchRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
@@ -192,12 +193,12 @@ public final class AccountMail {
         Responses.takeAll(
                 streams.describe(request.build()),
                 ServiceCalls.SILENCE,
-                response ->
-                        response.getDescriptionsList()
-                                .forEach(each ->
-                                        digests.put(
-                                                each.getEmailId(),
-                                                MetaCodec.sha256(each.getMeta()))));
+                response -> {
+                    for (var description : response.getDescriptionsList()) {
+                        digests.put(
+                                description.getEmailId(), MetaCodec.sha256(description.getMeta()));
+                    }
+                });
         return digests;
     }
 
@@ -235,32 +236,38 @@ public final class AccountMail {
                             .setEmailId(row.email().value())
                             .setSpan(ModelProto.Span.newBuilder().setLength(row.size().octets())));
         }
-        Map<Integer, ByteBuffer> begun =
-                new HashMap<>(); // of the exact size: a message may be large
+        Map<Integer, ByteBuffer> begun = new HashMap<>();
         Responses.takeAll(
                 streams.read(request.build()),
                 ServiceCalls.SILENCE,
-                response ->
-                        response.getPiecesList()
-                                .forEach(piece -> {
-                                    MessageRow row = rows.get(piece.getIndex());
-                                    ByteBuffer content =
-                                            begun.computeIfAbsent(
-                                                    piece.getIndex(),
-                                                    _ ->
-                                                            ByteBuffer.allocate(
-                                                                    (int) row.size().octets()));
-                                    piece.getOctets().copyTo(content);
-                                    if (piece.getLast()) {
-                                        begun.remove(piece.getIndex());
-                                        if (content.hasRemaining()) {
-                                            throw new MailException(
-                                                    MailError.CORRUPTION,
-                                                    "the message is shorter than its size");
-                                        }
-                                        consumer.accept(row, Octets.wrap(content.array()));
-                                    }
-                                }));
+                response -> {
+                    for (ReadResponse.Piece piece : response.getPiecesList()) {
+                        MessageRow row = rows.get(piece.getIndex());
+                        assemble(piece, row, begun).ifPresent(whole -> consumer.accept(row, whole));
+                    }
+                });
+    }
+
+    /**
+     * Adds a piece to its message, and returns the message if that was its last piece.
+     *
+     * @param begun the incomplete messages, by their indexes in the request
+     */
+    private static Optional<Octets> assemble(
+            ReadResponse.Piece piece, MessageRow row, Map<Integer, ByteBuffer> begun) {
+        // The buffer has the exact size and is never copied, as a message may be large.
+        ByteBuffer content =
+                begun.computeIfAbsent(
+                        piece.getIndex(), _ -> ByteBuffer.allocate((int) row.size().octets()));
+        piece.getOctets().copyTo(content);
+        if (!piece.getLast()) {
+            return Optional.empty();
+        }
+        begun.remove(piece.getIndex());
+        if (content.hasRemaining()) {
+            throw new MailException(MailError.CORRUPTION, "the message is shorter than its size");
+        }
+        return Optional.of(Octets.wrap(content.array()));
     }
 
     /** Where appended messages are: their mailbox, and their UIDs in the order of the upload. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -64,17 +65,7 @@ final class RemoteUidls {
             Map<Uid, RemoteMessage> messages =
                     fetch(UidSet.of(new Uid(1), new Uid(Uid.MAX)), "(UID RFC822.SIZE)");
             Set<String> all = Set.copyOf(unknown.values());
-            String format =
-                    Stream.concat(
-                                    Stream.of(stored.format()).filter(it -> !it.isEmpty()),
-                                    FORMATS.stream())
-                            .max(
-                                    Comparator.comparingLong(it ->
-                                            messages.keySet().stream()
-                                                    .map(computed(it, validity))
-                                                    .filter(all::contains)
-                                                    .count()))
-                            .orElseThrow();
+            String format = bestFormat(stored, messages.keySet(), validity, all);
             Function<Uid, String> computed = computed(format, validity);
             Map<Uid, String> kept = new HashMap<>(stored.kept());
             kept.entrySet()
@@ -92,6 +83,21 @@ final class RemoteUidls {
         }
     }
 
+    /** The format that computes the most of the server's UIDLs. The stored format wins a tie. */
+    private static String bestFormat(
+            Uidls stored, Set<Uid> uids, UidValidity validity, Set<String> uidls) {
+        ToLongFunction<String> matches =
+                format ->
+                        uids.stream()
+                                .map(computed(format, validity))
+                                .filter(uidls::contains)
+                                .count();
+        Stream<String> earlier = Stream.of(stored.format()).filter(format -> !format.isEmpty());
+        return Stream.concat(earlier, FORMATS.stream())
+                .max(Comparator.comparingLong(matches))
+                .orElseThrow();
+    }
+
     private static Function<Uid, String> computed(String format, UidValidity validity) {
         UidlFormat parsed = UidlFormat.parse(format);
         return uid -> parsed.of(uid, validity, Uidls.NONE);
@@ -107,26 +113,8 @@ final class RemoteUidls {
             LineConnection pop3, Map<String, String> unknown, Map<Uid, RemoteMessage> messages)
             throws IOException {
         Map<Uid, String> matched = new HashMap<>();
-        Map<String, List<RemoteMessage>> byHeader = new HashMap<>();
-        for (List<RemoteMessage> some :
-                unknown.isEmpty()
-                        ? List.<List<RemoteMessage>>of()
-                        : FolderMigration.batches(List.copyOf(messages.values()))) {
-            UidSet.Builder uids = UidSet.builder();
-            some.forEach(it -> uids.add(it.uid()));
-            Map<Uid, RemoteMessage> headers = fetch(uids.build(), "(UID BODY.PEEK[HEADER])");
-            for (RemoteMessage it : some) {
-                Optional.ofNullable(headers.get(it.uid()))
-                        .flatMap(RemoteMessage::content)
-                        .ifPresent(header ->
-                                byHeader.computeIfAbsent(
-                                                digest(
-                                                        new String(header.toArray(), ISO_8859_1)
-                                                                .lines()),
-                                                _ -> new ArrayList<>())
-                                        .add(it));
-            }
-        }
+        Map<String, List<RemoteMessage>> byHeader =
+                unknown.isEmpty() ? Map.of() : groupByHeader(List.copyOf(messages.values()));
         for (Map.Entry<String, String> it : unknown.entrySet()) {
             List<RemoteMessage> same =
                     byHeader.getOrDefault(
@@ -157,6 +145,27 @@ final class RemoteUidls {
         return matched;
     }
 
+    /** Fetches the headers by IMAP, and groups the messages by the digests of those. */
+    private Map<String, List<RemoteMessage>> groupByHeader(List<RemoteMessage> messages)
+            throws IOException {
+        Map<String, List<RemoteMessage>> groups = new HashMap<>();
+        for (List<RemoteMessage> batch : FolderMigration.batches(messages)) {
+            UidSet.Builder uids = UidSet.builder();
+            batch.forEach(message -> uids.add(message.uid()));
+            Map<Uid, RemoteMessage> fetched = fetch(uids.build(), "(UID BODY.PEEK[HEADER])");
+            for (RemoteMessage message : batch) {
+                Optional<Octets> header =
+                        Optional.ofNullable(fetched.get(message.uid()))
+                                .flatMap(RemoteMessage::content);
+                if (header.isPresent()) {
+                    String digest = digest(new String(header.get().toArray(), ISO_8859_1).lines());
+                    groups.computeIfAbsent(digest, _ -> new ArrayList<>()).add(message);
+                }
+            }
+        }
+        return groups;
+    }
+
     private static String digest(Stream<String> lines) {
         String header = lines.takeWhile(it -> !it.isEmpty()).collect(Collectors.joining("\n"));
         return ContentDigest.of(Octets.wrap(header.getBytes(ISO_8859_1)));
@@ -169,17 +178,17 @@ final class RemoteUidls {
             connection.fetch(
                     uids,
                     items,
-                    it ->
-                            all.merge(
-                                    it.uid(),
-                                    it,
-                                    (first, next) ->
-                                            first.size() > 0 || first.content().isPresent()
-                                                    ? first
-                                                    : next),
+                    message -> all.merge(message.uid(), message, RemoteUidls::withRequestedItems),
                     _ -> {});
             return all;
         });
+    }
+
+    /**
+     * Chooses between two FETCH responses for one message, of which one may have only its flags.
+     */
+    private static RemoteMessage withRequestedItems(RemoteMessage first, RemoteMessage next) {
+        return first.size() > 0 || first.content().isPresent() ? first : next;
     }
 
     private static void logIn(LineConnection pop3, RemoteLogin login) throws IOException {

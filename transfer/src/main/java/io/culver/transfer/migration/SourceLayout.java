@@ -125,14 +125,10 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
     private static Optional<MailboxName> subscription(
             String there, RemoteNamespace namespace, NameForm form, MigrationListener listener) {
         try {
-            return Optional.of(
-                    form.toStored(
-                            namespace
-                                    .own(there)
-                                    .map(_ -> there)
-                                    .orElseThrow(() ->
-                                            new IllegalArgumentException(
-                                                    "it belongs to another user"))));
+            if (namespace.own(there).isEmpty()) {
+                throw new IllegalArgumentException("it belongs to another user");
+            }
+            return Optional.of(form.toStored(there));
         } catch (IllegalArgumentException e) {
             listener.note(there, "its subscription is not kept: " + e.getMessage());
             return Optional.empty();
@@ -165,19 +161,10 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
     private static List<FollowedAccount.Folder> withSingleUses(
             List<FollowedAccount.Folder> folders, MigrationListener listener) {
         Map<SpecialUse, FollowedAccount.Folder> chosen = new HashMap<>();
-        for (FollowedAccount.Folder it : folders) {
-            it.use()
-                    .ifPresent(use ->
-                            chosen.merge(
-                                    use,
-                                    it,
-                                    BinaryOperator.maxBy(
-                                            Comparator.comparingLong(
-                                                            FollowedAccount.Folder::messages)
-                                                    .thenComparing(each ->
-                                                            use.attribute()
-                                                                    .equalsIgnoreCase(
-                                                                            "\\" + each.name())))));
+        for (FollowedAccount.Folder folder : folders) {
+            folder.use()
+                    .ifPresent(
+                            use -> chosen.merge(use, folder, BinaryOperator.maxBy(byFitness(use))));
         }
         List<FollowedAccount.Folder> all = new ArrayList<>();
         for (FollowedAccount.Folder it : folders) {
@@ -200,6 +187,11 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
         return all;
     }
 
+    private static Comparator<FollowedAccount.Folder> byFitness(SpecialUse use) {
+        return Comparator.comparingLong(FollowedAccount.Folder::messages)
+                .thenComparing(folder -> use.attribute().equalsIgnoreCase("\\" + folder.name()));
+    }
+
     /** A server without QUOTA says nothing about the limits. RFC 9208 §5 */
     private static Map<QuotaResource, QuotaSetting> quota(RemoteConnection connection)
             throws IOException {
@@ -207,20 +199,21 @@ record SourceLayout(List<String> names, FollowedAccount account, boolean isIncom
         if (connection.hasCapability("QUOTA")) {
             List<Quota.Resource> limits = connection.limits();
             for (QuotaResource resource : List.of(QuotaResource.STORAGE, QuotaResource.MESSAGE)) {
-                long unit = resource == QuotaResource.STORAGE ? 1024 : 1;
-                settings.put(
-                        resource,
-                        limits.stream()
-                                .filter(it ->
-                                        it.name.equalsIgnoreCase(resource.name())
-                                                && it.limit >= 0
-                                                && it.limit <= Long.MAX_VALUE / unit)
-                                .map(it -> it.limit * unit)
-                                .min(Long::compare)
-                                .<QuotaSetting>map(QuotaSetting.AtMost::new)
-                                .orElseGet(QuotaSetting.Standard::new));
+                settings.put(resource, lowestLimit(resource, limits));
             }
         }
         return settings;
+    }
+
+    private static QuotaSetting lowestLimit(QuotaResource resource, List<Quota.Resource> limits) {
+        long unit = resource == QuotaResource.STORAGE ? 1024 : 1;
+        return limits.stream()
+                .filter(reported -> reported.name.equalsIgnoreCase(resource.name()))
+                .map(reported -> reported.limit)
+                .filter(limit -> limit >= 0 && limit <= Long.MAX_VALUE / unit)
+                .map(limit -> limit * unit)
+                .min(Long::compare)
+                .<QuotaSetting>map(QuotaSetting.AtMost::new)
+                .orElseGet(QuotaSetting.Standard::new);
     }
 }
