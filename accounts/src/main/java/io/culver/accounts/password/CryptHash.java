@@ -83,17 +83,14 @@ final class CryptHash {
                                 Integer.parseInt(parts.group(2)),
                                 salt,
                                 parts.group(4)));
-        return password ->
-                inner.matches(
-                        Secret.of(
-                                Base64.getEncoder()
-                                        .encode(
-                                                isKeyed
-                                                        ? new HmacUtils(
-                                                                        HmacAlgorithms.HMAC_SHA_256,
-                                                                        salt)
-                                                                .hmac(password.reveal())
-                                                        : DigestUtils.sha256(password.reveal()))));
+        return password -> {
+            byte[] digest =
+                    isKeyed
+                            ? new HmacUtils(HmacAlgorithms.HMAC_SHA_256, salt)
+                                    .hmac(password.reveal())
+                            : DigestUtils.sha256(password.reveal());
+            return inner.matches(Secret.of(Base64.getEncoder().encode(digest)));
+        };
     }
 
     /** Parses {@code $1$salt$…}. */

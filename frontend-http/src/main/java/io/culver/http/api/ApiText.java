@@ -5,6 +5,7 @@ import io.culver.node.api.OperationType;
 import io.culver.node.api.TextValue;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -29,26 +30,9 @@ final class ApiText {
 
     static String of(String help, OperationType type) {
         String text =
-                OPTION.matcher(help)
-                        .replaceAll(option ->
-                                '`'
-                                        + type.arguments().stream()
-                                                .filter(it ->
-                                                        it.argument()
-                                                                .option()
-                                                                .equals(option.group()))
-                                                .map(Field::name)
-                                                .findAny()
-                                                .orElseGet(() ->
-                                                        HYPHEN.matcher(option.group(1))
-                                                                .replaceAll(it ->
-                                                                        it.group(1)
-                                                                                .toUpperCase(
-                                                                                        Locale
-                                                                                                .ROOT)))
-                                        + '`');
-        for (List<String> it : WORDS) {
-            text = text.replaceAll(it.getFirst(), it.getLast());
+                OPTION.matcher(help).replaceAll(option -> '`' + fieldName(option, type) + '`');
+        for (List<String> replacement : WORDS) {
+            text = text.replaceAll(replacement.getFirst(), replacement.getLast());
         }
         return text;
     }
@@ -58,5 +42,22 @@ final class ApiText {
                 + (TextValue.OrNumber.class.isAssignableFrom(argument.type())
                         ? " A JSON number is accepted, too."
                         : "");
+    }
+
+    /**
+     * An option that this operation does not have gets the name that its field would usually have.
+     */
+    private static String fieldName(MatchResult option, OperationType type) {
+        for (Field field : type.arguments()) {
+            if (field.argument().option().equals(option.group())) {
+                return field.name();
+            }
+        }
+        return camelCase(option.group(1));
+    }
+
+    private static String camelCase(String hyphenated) {
+        return HYPHEN.matcher(hyphenated)
+                .replaceAll(hyphen -> hyphen.group(1).toUpperCase(Locale.ROOT));
     }
 }

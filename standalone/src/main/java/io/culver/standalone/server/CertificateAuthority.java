@@ -83,23 +83,20 @@ public final class CertificateAuthority {
                                 keys.getPublic(),
                                 now,
                                 now.plus(VALIDITY),
-                                List.of(
-                                        Extension.create(
-                                                Extension.basicConstraints,
-                                                true,
-                                                new BasicConstraints(0)),
-                                        Extension.create(
-                                                Extension.keyUsage,
-                                                true,
-                                                new KeyUsage(KeyUsage.keyCertSign)),
-                                        Extension.create(
-                                                Extension.subjectKeyIdentifier,
-                                                false,
-                                                identifiers()
-                                                        .createSubjectKeyIdentifier(
-                                                                keys.getPublic()))));
+                                authorityExtensions(keys.getPublic()));
         PrivateFiles.write(files.key(), Issuer.pem(keys.getPrivate()));
         PrivateFiles.write(files.chain(), Issuer.pem(certificate));
+    }
+
+    /** The authority may sign the certificates of processes, but not those of other authorities. */
+    private static List<Extension> authorityExtensions(PublicKey key) throws IOException {
+        return List.of(
+                Extension.create(Extension.basicConstraints, true, new BasicConstraints(0)),
+                Extension.create(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign)),
+                Extension.create(
+                        Extension.subjectKeyIdentifier,
+                        false,
+                        identifiers().createSubjectKeyIdentifier(key)));
     }
 
     /**

@@ -6,6 +6,7 @@ import io.culver.imap.protocol.Grammar;
 import io.culver.imap.protocol.NoArguments;
 import io.culver.imap.protocol.Reply;
 import io.culver.imap.protocol.Responder;
+import io.culver.imap.protocol.Session;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.wire.ArgumentReader;
@@ -14,26 +15,24 @@ import java.util.Optional;
 
 /** JMAPACCESS: names the JMAP session that has the same mail with the same ids. RFC 9698 */
 public record JmapAccessExtension(Optional<String> sessionUrl) implements Extension {
+    @Override
+    public void extend(Grammar grammar) {
+        sessionUrl.ifPresent(url ->
+                grammar.capability("JMAPACCESS", JmapAccessExtension::canLogInToJmap)
+                        .command(new GetJmapAccess(url)));
+    }
+
     /**
      * JMAP takes each credential but a client certificate, and nobody acts for others there. RFC
      * 9698 §3
      */
-    @Override
-    public void extend(Grammar grammar) {
-        sessionUrl.ifPresent(url ->
-                grammar.capability(
-                                "JMAPACCESS",
-                                it ->
-                                        it.state() instanceof State.LoggedIn user
-                                                && !user.account()
-                                                        .identity()
-                                                        .credential()
-                                                        .equals(Identity.CERTIFICATE)
-                                                && user.account()
-                                                        .identity()
-                                                        .actingAccount()
-                                                        .isEmpty())
-                        .command(new GetJmapAccess(url)));
+    private static boolean canLogInToJmap(Session session) {
+        if (!(session.state() instanceof State.LoggedIn user)) {
+            return false;
+        }
+        Identity identity = user.account().identity();
+        return !identity.credential().equals(Identity.CERTIFICATE)
+                && identity.actingAccount().isEmpty();
     }
 
     /** {@code resp-jmapaccess = "JMAPACCESS" SP quoted} RFC 9698 §4 */
