@@ -88,20 +88,7 @@ public final class AccessTrail {
         try {
             var _ =
                     table(account)
-                            .update(
-                                    account.toString(),
-                                    row ->
-                                            Optional.of(
-                                                    new Steps(
-                                                            Stream.concat(
-                                                                            Stream.of(step),
-                                                                            row.stream()
-                                                                                    .flatMap(it ->
-                                                                                            it
-                                                                                                    .changes()
-                                                                                                    .stream()))
-                                                                    .limit(AccessLimits.TRAIL)
-                                                                    .toList())));
+                            .update(account.toString(), row -> Optional.of(prepend(step, row)));
         } catch (MailException failure) {
             log.atWarn()
                     .addKeyValue("account", account)
@@ -109,6 +96,14 @@ public final class AccessTrail {
                     .log(
                             "Change of access is missing from the user's history; the audit log has it");
         }
+    }
+
+    private static Steps prepend(Step step, Optional<Steps> row) {
+        List<Step> earlier = row.map(Steps::changes).orElse(List.of());
+        return new Steps(
+                Stream.concat(Stream.of(step), earlier.stream())
+                        .limit(AccessLimits.TRAIL)
+                        .toList());
     }
 
     Steps of(AccountId account) {

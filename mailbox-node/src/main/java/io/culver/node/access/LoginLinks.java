@@ -29,18 +29,12 @@ public record LoginLinks(Registry registry, Clock clock, RandomGenerator random)
     Secret make(Caller user, Caller maker) {
         String account = user.account().orElseThrow().toString();
         Token token = Token.random(true, account, random);
-        var _ =
-                table(account)
-                        .update(
-                                account,
-                                _ ->
-                                        Optional.of(
-                                                new Link(
-                                                        token.hash(),
-                                                        user.key(),
-                                                        maker.key(),
-                                                        clock.instant())));
+        var _ = table(account).update(account, _ -> Optional.of(newLink(token, user, maker)));
         return token.text();
+    }
+
+    private Link newLink(Token token, Caller user, Caller maker) {
+        return new Link(token.hash(), user.key(), maker.key(), clock.instant());
     }
 
     /** Returns a link once, on all nodes together. Fails with {@code AUTHENTICATION_FAILED}. */
@@ -49,23 +43,25 @@ public record LoginLinks(Registry registry, Clock clock, RandomGenerator random)
             throw refusal();
         }
         List<Link> found = new ArrayList<>();
+        Table<Link> links = table(token.holder());
         var _ =
-                table(token.holder())
-                        .update(
-                                token.holder(),
-                                row -> {
-                                    found.add(
-                                            row.filter(it ->
-                                                            token.has(it.tokenHash)
-                                                                    && clock.instant()
-                                                                            .isBefore(
-                                                                                    it.made.plus(
-                                                                                            AccessLimits
-                                                                                                    .FRESH)))
-                                                    .orElseThrow(LoginLinks::refusal));
-                                    return Optional.empty();
-                                });
+                links.update(
+                        token.holder(),
+                        row -> {
+                            found.add(requireValid(row, token));
+                            return Optional.empty();
+                        });
+        // The update is repeated if another change came first; its last attempt deleted the link.
         return found.getLast();
+    }
+
+    private Link requireValid(Optional<Link> row, Token token) {
+        return row.filter(link -> token.has(link.tokenHash) && isFresh(link))
+                .orElseThrow(LoginLinks::refusal);
+    }
+
+    private boolean isFresh(Link link) {
+        return clock.instant().isBefore(link.made.plus(AccessLimits.FRESH));
     }
 
     static MailException refusal() {

@@ -56,10 +56,8 @@ public record AttentionTopic(
         core.accounts()
                 .loginHistory()
                 .afterAlarm((user, account, alarm) -> {
-                    var _ =
-                            topic.waiting.offer(
-                                    new Alarm(
-                                            alarm.time(), user, account.toString(), alarm.kind()));
+                    var raised = new Alarm(alarm.time(), user, account.toString(), alarm.kind());
+                    var _ = topic.waiting.offer(raised);
                 });
         return topic;
     }
@@ -80,21 +78,14 @@ public record AttentionTopic(
     }
 
     private void add(Optional<DomainName> domain, List<Alarm> more) {
-        var _ = table(domain).deleteIfDamaged(ROW);
-        var _ =
-                table(domain)
-                        .update(
-                                ROW,
-                                row ->
-                                        Optional.of(
-                                                latest(
-                                                        Stream.concat(
-                                                                more.stream(),
-                                                                row.stream()
-                                                                        .flatMap(it ->
-                                                                                it
-                                                                                        .alarms
-                                                                                        .stream())))));
+        Table<Alarms> table = table(domain);
+        var _ = table.deleteIfDamaged(ROW);
+        var _ = table.update(ROW, row -> Optional.of(merge(more, row)));
+    }
+
+    private Alarms merge(List<Alarm> more, Optional<Alarms> row) {
+        List<Alarm> stored = row.map(Alarms::alarms).orElse(List.of());
+        return latest(Stream.concat(more.stream(), stored.stream()));
     }
 
     Alarms latest(Stream<Alarm> alarms) {

@@ -70,24 +70,27 @@ public record SetBrand(
         var _ = on.topic().domains().find(domain).orElseThrow(HostedDomains::unknown);
         Optional<Brands.Logo> picture = logo.map(it -> read(it, on.topic().files()));
         boolean changesLogo = noLogo || picture.isPresent();
+        Brands brands = on.topic().brands();
         if (changesLogo) {
-            on.topic().brands().setLogo(domain, picture);
+            brands.setLogo(domain, picture);
         }
-        return on.topic()
-                .brands()
-                .change(
-                        domain,
-                        it ->
-                                new Brands.Brand(
-                                        domain,
-                                        name.or(it::name).filter(text -> !text.isBlank()),
-                                        colour.or(it::colour).filter(text -> !text.isEmpty()),
-                                        changesLogo
-                                                ? picture.map(file ->
-                                                        HexFormat.of()
-                                                                .toHexDigits(
-                                                                        file.base64().hashCode()))
-                                                : it.logo()));
+        Optional<String> version = picture.map(SetBrand::versionOf);
+        return brands.change(
+                domain, stored -> applyTo(stored, changesLogo ? version : stored.logo()));
+    }
+
+    /** An empty name or colour removes the stored one, so that Culver's own applies. */
+    private Brands.Brand applyTo(Brands.Brand stored, Optional<String> logoVersion) {
+        return new Brands.Brand(
+                domain,
+                name.or(stored::name).filter(text -> !text.isBlank()),
+                colour.or(stored::colour).filter(text -> !text.isEmpty()),
+                logoVersion);
+    }
+
+    /** A short text that changes with the picture. */
+    private static String versionOf(Brands.Logo picture) {
+        return HexFormat.of().toHexDigits(picture.base64().hashCode());
     }
 
     private static Brands.Logo read(StoredFile file, StoredFiles files) {

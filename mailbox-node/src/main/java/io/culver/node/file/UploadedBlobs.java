@@ -34,30 +34,25 @@ public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) 
     public String finish(AccountId user, StoredFiles.Writer writer, long size) {
         StoredFile file = writer.finish();
         Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-        var _ =
-                table(user)
-                        .update(
-                                user.toString(),
-                                row -> {
-                                    List<Listed> all =
-                                            new ArrayList<>(
-                                                    row.map(Listing::uploads).orElse(List.of()));
-                                    all.removeIf(it -> it.expires.isBefore(now));
-                                    while (!all.isEmpty()
-                                            && (all.size() >= EmailLimits.CHANGED
-                                                    || all.stream().mapToLong(Listed::size).sum()
-                                                                    + size
-                                                            > OCTETS)) {
-                                        files.delete(all.removeFirst().file);
-                                    }
-                                    all.add(
-                                            new Listed(
-                                                    new FileCipher(file).name(),
-                                                    size,
-                                                    now.plus(FileLimits.AGE)));
-                                    return Optional.of(new Listing(all));
-                                });
+        var upload = new Listed(new FileCipher(file).name(), size, now.plus(FileLimits.AGE));
+        var _ = table(user).update(user.toString(), row -> Optional.of(admit(upload, row, now)));
         return file.value();
+    }
+
+    /** Returns the listing with this upload, and deletes the files that must make room for it. */
+    private Listing admit(Listed upload, Optional<Listing> row, Instant now) {
+        List<Listed> uploads = new ArrayList<>(row.map(Listing::uploads).orElse(List.of()));
+        uploads.removeIf(earlier -> earlier.expires.isBefore(now));
+        while (!uploads.isEmpty() && !hasRoom(uploads, upload.size)) {
+            files.delete(uploads.removeFirst().file);
+        }
+        uploads.add(upload);
+        return new Listing(uploads);
+    }
+
+    private static boolean hasRoom(List<Listed> uploads, long size) {
+        long used = uploads.stream().mapToLong(Listed::size).sum();
+        return uploads.size() < EmailLimits.CHANGED && used + size <= OCTETS;
     }
 
     /** Empty after the last piece. Fails with {@code NO_SUCH_MESSAGE}. */

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -98,24 +99,21 @@ public record UndeliveredMail(
                         text(mail.from()),
                         text(mail.subject()),
                         text(mail.messageId()));
-        var _ =
-                days(account)
-                        .update(
-                                day(now),
-                                row -> {
-                                    if (row.isEmpty()) {
-                                        var _ =
-                                                accounts(sliceOf(account))
-                                                        .update(
-                                                                account.toString(),
-                                                                _ ->
-                                                                        Optional.of(
-                                                                                new Listed(
-                                                                                        day(now))));
-                                    }
-                                    return Optional.of(
-                                            row.orElse(new Day(List.of(), false)).plus(next));
-                                });
+        String today = day(now);
+        UnaryOperator<Optional<Day>> append =
+                row -> {
+                    if (row.isEmpty()) {
+                        listForSweep(account, today);
+                    }
+                    return Optional.of(row.orElse(new Day(List.of(), false)).plus(next));
+                };
+        var _ = days(account).update(today, append);
+    }
+
+    /** Comes before a new day is stored, as the sweep finds only the days of listed accounts. */
+    private void listForSweep(AccountId account, String lastDay) {
+        var listed = new Listed(lastDay);
+        var _ = accounts(sliceOf(account)).update(account.toString(), _ -> Optional.of(listed));
     }
 
     private static Optional<PrivateText> text(String value) {
@@ -164,24 +162,22 @@ public record UndeliveredMail(
     }
 
     void sweep(DirectorySlice slice) {
-        accounts(slice).stream()
-                .forEach(listed -> {
-                    var account = new AccountId(UUID.fromString(listed.getKey()));
-                    String first = day(since(account));
-                    Table<Day> days = days(account);
-                    for (var oldest = days.list("", 1);
-                            !oldest.isEmpty() && oldest.getFirst().getKey().compareTo(first) < 0;
-                            oldest = days.list(oldest.getFirst().getKey(), 1)) {
-                        days.delete(oldest.getFirst().getKey());
-                    }
-                    var _ =
-                            accounts(slice)
-                                    .update(
-                                            listed.getKey(),
-                                            row ->
-                                                    row.filter(it ->
-                                                            it.lastDay.compareTo(first) >= 0));
-                });
+        Table<Listed> accounts = accounts(slice);
+        accounts.stream().forEach(listed -> sweepAccount(accounts, listed.getKey()));
+    }
+
+    /** Deletes the expired days of an account, and its listing if no day is left. */
+    private void sweepAccount(Table<Listed> accounts, String key) {
+        var account = new AccountId(UUID.fromString(key));
+        String firstKept = day(since(account));
+        Table<Day> days = days(account);
+        for (var oldest = days.list("", 1);
+                !oldest.isEmpty() && oldest.getFirst().getKey().compareTo(firstKept) < 0;
+                oldest = days.list(oldest.getFirst().getKey(), 1)) {
+            days.delete(oldest.getFirst().getKey());
+        }
+        Predicate<Listed> hasKeptDay = listed -> listed.lastDay.compareTo(firstKept) >= 0;
+        var _ = accounts.update(key, row -> row.filter(hasKeptDay));
     }
 
     private static String day(Instant time) {
