@@ -93,24 +93,20 @@ public final class SharedPositions {
      */
     public void expect(AccountId account, Set<FeedKey> keys, ModSeq base) {
         try {
-            change(
-                    account,
-                    row -> {
-                        boolean wasKnown = row.isKnown();
-                        boolean existed =
-                                row.expect(
-                                        keys,
-                                        base,
-                                        !wasKnown
-                                                && absentInARow.get()
-                                                        < PositionLimits.ABSENT_IN_A_ROW);
-                        if (!wasKnown) {
-                            absentInARow.updateAndGet(it -> existed ? 0 : it + 1);
-                        }
-                    });
+            change(account, row -> expectIn(row, keys, base));
         } catch (MailException failure) {
             // Whatever became of the row, the commit is not made.
             throw failure.error() == MailError.OUTCOME_UNKNOWN ? OpenRow.unavailable() : failure;
+        }
+    }
+
+    private void expectIn(OpenRow row, Set<FeedKey> keys, ModSeq base) {
+        boolean wasKnown = row.isKnown();
+        // After many absent rows, the next one is probably absent too, and a read would be wasted.
+        boolean readsFirst = !wasKnown && absentInARow.get() < PositionLimits.ABSENT_IN_A_ROW;
+        boolean existed = row.expect(keys, base, readsFirst);
+        if (!wasKnown) {
+            absentInARow.updateAndGet(count -> existed ? 0 : count + 1);
         }
     }
 
@@ -137,17 +133,20 @@ public final class SharedPositions {
     public Stream<Map.Entry<AccountId, Waiting>> waitingFor(FeedKey key) {
         return DirectorySlice.ALL.stream()
                 .gather(Gatherers.windowFixed(PositionLimits.SLICES_AT_ONCE))
-                .flatMap(some -> {
-                    List<Map.Entry<AccountId, Waiting>> found = new ArrayList<>();
-                    rows.forEach(
-                            some.getFirst(),
-                            some.getLast(),
-                            (account, value) ->
-                                    OpenRow.decode(account, value)
-                                            .of(key)
-                                            .ifPresent(it -> found.add(Map.entry(account, it))));
-                    return found.stream();
+                .flatMap(slices -> waitingIn(slices, key).stream());
+    }
+
+    private List<Map.Entry<AccountId, Waiting>> waitingIn(
+            List<DirectorySlice> slices, FeedKey key) {
+        List<Map.Entry<AccountId, Waiting>> found = new ArrayList<>();
+        rows.forEach(
+                slices.getFirst(),
+                slices.getLast(),
+                (account, value) -> {
+                    Optional<Waiting> position = OpenRow.decode(account, value).of(key);
+                    position.ifPresent(waiting -> found.add(Map.entry(account, waiting)));
                 });
+        return found;
     }
 
     public Round round() {
@@ -209,17 +208,18 @@ public final class SharedPositions {
 
         @Override
         public Optional<Stored> find(AccountId account) {
-            Optional<Waiting> found =
-                    isCalled
-                            ? get(
-                                    account,
-                                    row ->
-                                            row.known(key)
-                                                    .or(() ->
-                                                            row.read()
-                                                                    .flatMap(_ -> row.known(key))))
-                            : read(account).of(key);
-            return found.map(it -> new Stored(UNUSED, UNUSED, it.position(), it.lastBase()));
+            Optional<Waiting> found = isCalled ? get(account, this::findIn) : read(account).of(key);
+            return found.map(
+                    waiting -> new Stored(UNUSED, UNUSED, waiting.position(), waiting.lastBase()));
+        }
+
+        /** Reads the stored row only if this node knows no position. */
+        private Optional<Waiting> findIn(OpenRow row) {
+            Optional<Waiting> known = row.known(key);
+            if (known.isPresent()) {
+                return known;
+            }
+            return row.read().flatMap(_ -> row.known(key));
         }
 
         /**
