@@ -12,6 +12,7 @@ import io.culver.node.walk.job.News;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -34,24 +35,22 @@ public final class NearlyFull {
                                 "nearly-full",
                                 AccountJob.Kind.STORE,
                                 MailboxLimits.QUOTAS_AT_ONCE,
-                                (order, out) ->
-                                        out.accept(
-                                                News.counted(
-                                                        isReached(
-                                                                        owners.currentQuota(
-                                                                                order.account()))
-                                                                ? 1
-                                                                : 0))));
+                                this::report));
     }
 
     boolean test(AccountId account) {
-        List<Long> found = new ArrayList<>();
-        return jobs.tryElsewhere(
-                        job,
-                        new JobOrder(account, Optional.empty(), ""),
-                        it -> found.addAll(it.counts()))
-                ? found.contains(1L)
-                : isReached(owners.currentQuota(account));
+        List<Long> counts = new ArrayList<>();
+        var order = new JobOrder(account, Optional.empty(), "");
+        if (jobs.tryElsewhere(job, order, news -> counts.addAll(news.counts()))) {
+            return counts.contains(1L);
+        }
+        return isReached(owners.currentQuota(account));
+    }
+
+    /** The result travels between nodes as a count: 1 if the account is nearly full. */
+    private void report(JobOrder order, Consumer<News> out) {
+        boolean isNearlyFull = isReached(owners.currentQuota(order.account()));
+        out.accept(News.counted(isNearlyFull ? 1 : 0));
     }
 
     private static boolean isReached(Quota quota) {

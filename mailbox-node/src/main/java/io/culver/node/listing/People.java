@@ -104,20 +104,7 @@ public record People(Registry registry, HostedDomains domains) implements Direct
         // The rarest word has the fewest candidates.
         List<String> keys =
                 wanted.stream()
-                        .map(word ->
-                                NameList.merged(
-                                                within.isEmpty()
-                                                        ? List.of(ofAll(word))
-                                                        : within.stream()
-                                                                .limit(
-                                                                        ListingLimits
-                                                                                .GUESSED_DOMAINS)
-                                                                .map(this::of)
-                                                                .toList(),
-                                                word)
-                                        .takeWhile(it -> it.startsWith(word))
-                                        .limit(ListingLimits.SCANNED)
-                                        .toList())
+                        .map(word -> keysBeginningWith(word, within))
                         .min(Comparator.comparingInt(List::size))
                         .orElseThrow();
         return keys.stream()
@@ -131,6 +118,20 @@ public record People(Registry registry, HostedDomains domains) implements Direct
                                 .stream())
                 .distinct()
                 .limit(ListingLimits.PEOPLE)
+                .toList();
+    }
+
+    private List<String> keysBeginningWith(String word, List<DomainName> within) {
+        List<NameList> indexes =
+                within.isEmpty()
+                        ? List.of(ofAll(word))
+                        : within.stream()
+                                .limit(ListingLimits.GUESSED_DOMAINS)
+                                .map(this::of)
+                                .toList();
+        return NameList.merged(indexes, word)
+                .takeWhile(key -> key.startsWith(word))
+                .limit(ListingLimits.SCANNED)
                 .toList();
     }
 

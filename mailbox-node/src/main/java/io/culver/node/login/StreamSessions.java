@@ -1,6 +1,7 @@
 package io.culver.node.login;
 
 import io.culver.model.LoginName;
+import io.culver.model.login.OpenSession;
 import io.culver.model.login.SessionFilter;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -47,22 +48,14 @@ public record StreamSessions(
                         .<SessionFilter>map(SessionFilter.OfAccount::new)
                         .orElseGet(SessionFilter.All::new);
         Instant now = on.topic().clock().instant();
-        int silent =
-                on.topic()
-                        .sessions()
-                        .list(
-                                filter,
-                                page ->
-                                        progress.accept(
-                                                new ListSessions.Listed(
-                                                        page.stream()
-                                                                .map(it ->
-                                                                        ListSessions.session(
-                                                                                it, now))
-                                                                .toList(),
-                                                        0,
-                                                        Optional.empty())));
+        int silent = on.topic().sessions().list(filter, page -> progress.accept(listed(page, now)));
         return new ListSessions.Listed(List.of(), silent, Optional.empty());
+    }
+
+    private static ListSessions.Listed listed(List<OpenSession> page, Instant now) {
+        List<ListSessions.Session> sessions =
+                page.stream().map(open -> ListSessions.session(open, now)).toList();
+        return new ListSessions.Listed(sessions, 0, Optional.empty());
     }
 
     @Override

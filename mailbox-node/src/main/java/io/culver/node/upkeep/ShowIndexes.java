@@ -61,58 +61,59 @@ public record ShowIndexes(
     @Override
     public Page run(Call<UpkeepTopic> on) {
         var chosen = new ChosenAccounts(account, all);
-        Optional<ListAccounts.Page> listed =
-                all
-                        ? Optional.of(
-                                new ListAccounts(
-                                                Optional.empty(),
-                                                false,
-                                                false,
-                                                Optional.empty(),
-                                                false,
-                                                false,
-                                                false,
-                                                after,
-                                                limit)
-                                        .run(on.with(on.topic().listing())))
-                        : Optional.empty();
+        Optional<ListAccounts.Page> listed = all ? Optional.of(listAccounts(on)) : Optional.empty();
         List<LoginName> names =
-                listed.map(page -> page.accounts().stream().map(it -> it.account()))
+                listed.map(page -> page.accounts().stream().map(entry -> entry.account()))
                         .orElseGet(account::stream)
                         .toList();
         List<Status> found = new ArrayList<>();
-        names.forEach(it ->
-                chosen.visit(
-                        it,
-                        name -> {
-                            AccountId id = on.accounts().find(name);
-                            SearchUpkeep.State state = on.topic().indexes().show(id);
-                            found.add(
-                                    new Status(
-                                            name,
-                                            on.topic().owners().owner(id).current().seq().value(),
-                                            state.index(),
-                                            state.copy()));
-                        }));
+        for (LoginName name : names) {
+            chosen.visit(name, _ -> found.add(statusOf(name, on)));
+        }
         return new Page(found, listed.flatMap(ListAccounts.Page::next));
+    }
+
+    /** The requested page of all accounts, without filters or details. */
+    private ListAccounts.Page listAccounts(Call<UpkeepTopic> on) {
+        var listing =
+                new ListAccounts(
+                        Optional.empty(),
+                        false,
+                        false,
+                        Optional.empty(),
+                        false,
+                        false,
+                        false,
+                        after,
+                        limit);
+        return listing.run(on.with(on.topic().listing()));
+    }
+
+    private static Status statusOf(LoginName name, Call<UpkeepTopic> on) {
+        AccountId id = on.accounts().find(name);
+        SearchUpkeep.State state = on.topic().indexes().show(id);
+        long changes = on.topic().owners().owner(id).current().seq().value();
+        return new Status(name, changes, state.index(), state.copy());
     }
 
     @Override
     public void print(Page page, Output out) {
-        for (Status it :
+        List<Status> sorted =
                 page.accounts().stream()
-                        .sorted(Comparator.comparing(it -> it.account().value()))
-                        .toList()) {
-            it.index()
-                    .ifPresentOrElse(
-                            index -> print(it, index, out),
-                            () ->
-                                    out.line(
-                                            "%s: index: none on its node yet; the account has %d changes",
-                                            name(it), it.changes()));
+                        .sorted(Comparator.comparing(status -> status.account().value()))
+                        .toList();
+        for (Status status : sorted) {
+            if (status.index().isPresent()) {
+                print(status, status.index().get(), out);
+            } else {
+                out.line(
+                        "%s: index: none on its node yet; the account has %d changes",
+                        name(status), status.changes());
+            }
             out.line(
                     "%s: copy: %s",
-                    name(it), it.copy().map(copy -> text(copy, it.changes())).orElse("none"));
+                    name(status),
+                    status.copy().map(copy -> text(copy, status.changes())).orElse("none"));
         }
     }
 
