@@ -79,13 +79,7 @@ public final class ObjectCommands {
                 progress,
                 tally -> {
                     check(environment.watch()::checkWriting);
-                    Installation now =
-                            environment
-                                    .records()
-                                    .changeInstallation(it ->
-                                            it.direction() == Direction.RETURNED
-                                                    ? it.withDirection(Direction.TO_BUCKETS)
-                                                    : it);
+                    Installation now = resumeMovingIf(Direction.RETURNED);
                     if (now.direction() == Direction.RETURNING) {
                         throw new MailException(
                                 MailError.CANNOT,
@@ -136,14 +130,18 @@ public final class ObjectCommands {
                         _ -> {},
                         _ -> {
                             check(environment.watch()::adopt);
-                            var _ =
-                                    environment
-                                            .records()
-                                            .changeInstallation(it ->
-                                                    it.direction() == Direction.RETURNING
-                                                            ? it.withDirection(Direction.TO_BUCKETS)
-                                                            : it);
+                            var _ = resumeMovingIf(Direction.RETURNING);
                         });
+    }
+
+    /** Leaves any other direction as it is. Returns the installation as it is afterwards. */
+    private Installation resumeMovingIf(Direction expected) {
+        return environment
+                .records()
+                .changeInstallation(stored ->
+                        stored.direction() == expected
+                                ? stored.withDirection(Direction.TO_BUCKETS)
+                                : stored);
     }
 
     private static void check(Runnable check) {

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -76,22 +77,20 @@ final class ParcelCheck {
                 return;
             }
         }
-        var _ =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it ->
-                                        it.changing(
-                                                        parcel.id(),
-                                                        Parcel.Stage.WRITTEN,
-                                                        written ->
-                                                                written.without(email ->
-                                                                        !contents.containsKey(
-                                                                                email)))
-                                                .installing(parcel.id(), environment.now()));
+        markInstalled(account, partition, parcel, contents);
         visit.tally().add(Tally.Kind.INSTALLED, living.messages().size());
+    }
+
+    /** Leaves out the messages without a content, as they were not read back. */
+    private void markInstalled(
+            AccountId account, long partition, Parcel parcel, Map<EmailId, Content> contents) {
+        UnaryOperator<Parcel> keepLiving =
+                written -> written.without(email -> !contents.containsKey(email));
+        UnaryOperator<Label> install =
+                label ->
+                        label.changing(parcel.id(), Parcel.Stage.WRITTEN, keepLiving)
+                                .installing(parcel.id(), environment.now());
+        var _ = environment.records().changeLabel(account, partition, install);
     }
 
     private void drop(AccountId account, long partition, Parcel parcel) {
@@ -168,13 +167,13 @@ final class ParcelCheck {
 
         /** The age of the youngest object by the bucket's clock; empty if a message is wrong. */
         Optional<Duration> age(Map<EmailId, Content> contents) {
-            boolean isRight =
-                    parcel.messages().stream()
-                            .allMatch(it ->
-                                    isRight(
-                                            new Location(account, parcel, it),
-                                            Objects.requireNonNull(contents.get(it.email()))));
-            return isRight ? Optional.of(youngest) : Optional.empty();
+            for (PackedMessage message : parcel.messages()) {
+                var location = new Location(account, parcel, message);
+                if (!isRight(location, Objects.requireNonNull(contents.get(message.email())))) {
+                    return Optional.empty();
+                }
+            }
+            return Optional.of(youngest);
         }
 
         private boolean isRight(Location location, Content content) {

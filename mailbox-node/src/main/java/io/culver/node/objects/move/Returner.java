@@ -12,11 +12,13 @@ import io.culver.node.objects.access.ObjectEnvironment;
 import io.culver.node.objects.domain.Installation;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.Parcel;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -55,19 +57,19 @@ public final class Returner {
      */
     public void end(int number) {
         Installation ended =
-                environment
-                        .records()
-                        .changeInstallation(it ->
-                                it.returns() == number
-                                                && it.direction()
-                                                        == Installation.Direction.RETURNING
-                                        ? it.withDirection(Installation.Direction.RETURNED)
-                                        : it);
+                environment.records().changeInstallation(stored -> endIfCurrent(stored, number));
         if (ended.direction() != Installation.Direction.RETURNED) {
             throw new MailException(
                     MailError.UNAVAILABLE, "Another command has changed the direction meanwhile");
         }
         environment.store().parcels().needsBucket().set(false);
+    }
+
+    private static Installation endIfCurrent(Installation stored, int number) {
+        boolean isCurrent =
+                stored.returns() == number
+                        && stored.direction() == Installation.Direction.RETURNING;
+        return isCurrent ? stored.withDirection(Installation.Direction.RETURNED) : stored;
     }
 
     /** Returns the mail of an account. The tally gets what is left. */
@@ -77,48 +79,38 @@ public final class Returner {
                 .forEachLabel(
                         account,
                         0,
-                        (partition, listed) -> {
-                            Label label = listed.get();
-                            if (label.parcels().stream()
-                                    .anyMatch(it -> it.stage() == Parcel.Stage.ALONE)) {
-                                // If this return is given up, the rows that it has written are
-                                // deleted again.
-                                label =
-                                        environment
-                                                .records()
-                                                .changeLabel(
-                                                        account,
-                                                        partition,
-                                                        it ->
-                                                                it.map(parcel ->
-                                                                        parcel.stage()
-                                                                                        == Parcel
-                                                                                                .Stage
-                                                                                                .ALONE
-                                                                                ? parcel.at(
-                                                                                        Parcel.Stage
-                                                                                                .DELETING,
-                                                                                        environment
-                                                                                                .now())
-                                                                                : parcel));
-                            }
-                            if (label.deletingUntil().isAfter(environment.now())) {
-                                tally.waitsUntil(label.deletingUntil());
-                                return;
-                            }
-                            long skipped = tally.count(Tally.Kind.SKIPPED);
-                            for (Parcel parcel : label.parcels()) {
-                                bringBack(account, partition, label, parcel, tally);
-                            }
-                            if (tally.count(Tally.Kind.SKIPPED) == skipped
-                                    && !environment
-                                            .records()
-                                            .label(account, partition)
-                                            .parcels()
-                                            .isEmpty()) {
-                                tally.waitsUntil(environment.now());
-                            }
-                        });
+                        (partition, listed) ->
+                                visitPartition(account, partition, listed.get(), tally));
+    }
+
+    private void visitPartition(AccountId account, long partition, Label listed, Tally tally) {
+        Label label = listed;
+        if (label.parcels().stream().anyMatch(parcel -> parcel.stage() == Parcel.Stage.ALONE)) {
+            label =
+                    environment
+                            .records()
+                            .changeLabel(
+                                    account, partition, stored -> stored.map(this::backToDeleting));
+        }
+        if (label.deletingUntil().isAfter(environment.now())) {
+            tally.waitsUntil(label.deletingUntil());
+            return;
+        }
+        long skippedBefore = tally.count(Tally.Kind.SKIPPED);
+        for (Parcel parcel : label.parcels()) {
+            bringBack(account, partition, label, parcel, tally);
+        }
+        boolean hasSkipped = tally.count(Tally.Kind.SKIPPED) != skippedBefore;
+        if (!hasSkipped && !environment.records().label(account, partition).parcels().isEmpty()) {
+            tally.waitsUntil(environment.now());
+        }
+    }
+
+    /** If this return is given up, the rows that it has written are deleted again. */
+    private Parcel backToDeleting(Parcel parcel) {
+        return parcel.stage() == Parcel.Stage.ALONE
+                ? parcel.at(Parcel.Stage.DELETING, environment.now())
+                : parcel;
     }
 
     private void bringBack(
@@ -131,30 +123,32 @@ public final class Returner {
         Set<EmailId> left = notInRows(account, contents);
         left.addAll(damaged);
         deleteExpired(account, contents);
-        Label after =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it ->
-                                        it.deletingUntil().equals(label.deletingUntil())
-                                                        && it.parcel(parcel.id())
-                                                                .map(Parcel::since)
-                                                                .equals(Optional.of(parcel.since()))
-                                                ? it.changing(
-                                                        parcel.id(),
-                                                        parcel.stage(),
-                                                        same ->
-                                                                same.without(email ->
-                                                                        !left.contains(email)))
-                                                : it);
+        UnaryOperator<Label> dropReturned =
+                stored ->
+                        isUnchanged(stored, label, parcel)
+                                ? keepOnly(left, parcel, stored)
+                                : stored;
+        Label after = environment.records().changeLabel(account, partition, dropReturned);
         damaged.retainAll(after.emails(_ -> true));
         damaged.forEach(it -> ports.damaged(account, it));
         tally.add(Tally.Kind.SKIPPED, damaged.size());
         tally.add(
                 Tally.Kind.RETURNED,
                 contents.stream().filter(it -> !left.contains(it.email())).count());
+    }
+
+    /**
+     * After a new lease or a new stage, a node may have deleted the rows that were just written.
+     */
+    private static boolean isUnchanged(Label stored, Label before, Parcel parcel) {
+        Optional<Instant> since = stored.parcel(parcel.id()).map(Parcel::since);
+        return stored.deletingUntil().equals(before.deletingUntil())
+                && since.equals(Optional.of(parcel.since()));
+    }
+
+    private static Label keepOnly(Set<EmailId> left, Parcel parcel, Label stored) {
+        return stored.changing(
+                parcel.id(), parcel.stage(), same -> same.without(email -> !left.contains(email)));
     }
 
     private List<EmailId> withDamagedMeta(

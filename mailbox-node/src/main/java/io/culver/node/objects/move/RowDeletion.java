@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -114,21 +115,18 @@ final class RowDeletion {
         var _ =
                 environment
                         .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it ->
-                                        it.deletingUntil().equals(until)
-                                                ? it.changing(
-                                                                parcel.id(),
-                                                                Stage.DELETING,
-                                                                same ->
-                                                                        same.at(
-                                                                                Stage.ALONE,
-                                                                                environment.now()))
-                                                        .withDeletingUntil(Instant.EPOCH)
-                                                : it);
+                        .changeLabel(account, partition, stored -> endLease(stored, parcel, until));
         visit.tally().add(Tally.Kind.FREED, named.size());
+    }
+
+    /** Records that all rows are deleted, unless the label no longer has this lease. */
+    private Label endLease(Label label, Parcel parcel, Instant until) {
+        if (!label.deletingUntil().equals(until)) {
+            return label;
+        }
+        UnaryOperator<Parcel> markAlone = same -> same.at(Stage.ALONE, environment.now());
+        return label.changing(parcel.id(), Stage.DELETING, markAlone)
+                .withDeletingUntil(Instant.EPOCH);
     }
 
     /** Returns the label; empty if another node has the lease, or the parcel has changed. */
@@ -138,35 +136,33 @@ final class RowDeletion {
             Parcel parcel,
             Map<EmailId, Content> contents,
             Instant now) {
+        // The change is repeated if another one came first, so its last attempt decides.
         var isTaken = new AtomicBoolean();
-        Label label =
-                environment
-                        .records()
-                        .changeLabel(
-                                account,
-                                partition,
-                                it -> {
-                                    isTaken.set(
-                                            !it.deletingUntil().isAfter(now)
-                                                    && it.parcel(parcel.id())
-                                                            .filter(same ->
-                                                                    same.stage() == parcel.stage()
-                                                                            && same.copies() > 0)
-                                                            .isPresent());
-                                    return isTaken.get()
-                                            ? it.changing(
-                                                            parcel.id(),
-                                                            Stage.INSTALLED,
-                                                            same ->
-                                                                    matching(same, contents)
-                                                                            .at(
-                                                                                    Stage.DELETING,
-                                                                                    now))
-                                                    .withDeletingUntil(
-                                                            now.plus(environment.times().lease()))
-                                            : it;
-                                });
+        UnaryOperator<Label> take =
+                stored -> {
+                    isTaken.set(canLease(stored, parcel, now));
+                    return isTaken.get() ? beginLease(stored, parcel, contents, now) : stored;
+                };
+        Label label = environment.records().changeLabel(account, partition, take);
         return isTaken.get() ? Optional.of(label) : Optional.empty();
+    }
+
+    private static boolean canLease(Label label, Parcel parcel, Instant now) {
+        if (label.deletingUntil().isAfter(now)) {
+            return false;
+        }
+        // A parcel has no copies once a bucket has lost or damaged it.
+        return label.parcel(parcel.id())
+                .filter(same -> same.stage() == parcel.stage() && same.copies() > 0)
+                .isPresent();
+    }
+
+    private Label beginLease(
+            Label label, Parcel parcel, Map<EmailId, Content> contents, Instant now) {
+        UnaryOperator<Parcel> markDeleting =
+                same -> matching(same, contents).at(Stage.DELETING, now);
+        return label.changing(parcel.id(), Stage.INSTALLED, markDeleting)
+                .withDeletingUntil(now.plus(environment.times().lease()));
     }
 
     /**
