@@ -48,21 +48,20 @@ public record ComparePast(
             Optional<Long> messagesThen,
             Optional<Long> messagesNow,
             Optional<Long> gone) {
-        private static Mailbox of(AccountPast.ThenAndNow it) {
+        private static Mailbox of(AccountPast.ThenAndNow both) {
             return new Mailbox(
-                    it.name(),
-                    it.now().map(MailboxState::name).filter(name -> !name.equals(it.name())),
-                    it.then().map(mailbox -> mailbox.messages().count()),
-                    it.now().map(mailbox -> mailbox.messages().count()),
-                    it.then()
-                            .map(past ->
-                                    EmailSet.of(past.messages())
-                                            .minus(
-                                                    it.now()
-                                                            .map(mailbox ->
-                                                                    EmailSet.of(mailbox.messages()))
-                                                            .orElseGet(EmailSet::new))
-                                            .size()));
+                    both.name(),
+                    both.now().map(MailboxState::name).filter(name -> !name.equals(both.name())),
+                    both.then().map(mailbox -> mailbox.messages().count()),
+                    both.now().map(mailbox -> mailbox.messages().count()),
+                    both.then().map(then -> countGone(then, both.now())));
+        }
+
+        private static long countGone(MailboxState then, Optional<MailboxState> now) {
+            EmailSet former = EmailSet.of(then.messages());
+            EmailSet present =
+                    now.map(mailbox -> EmailSet.of(mailbox.messages())).orElseGet(EmailSet::new);
+            return former.minus(present).size();
         }
     }
 

@@ -1,7 +1,9 @@
 package io.culver.node.past;
 
 import io.culver.mime.SentDate;
+import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.Envelope;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 
 /** Fails with {@code PERMISSION_DENIED} unless the caller may see senders and subjects. */
 @Description(
@@ -54,34 +57,28 @@ public record FindMessages(
 
     @Override
     public Found run(Call<PastTopic> on) {
-        return Replays.of(
-                account,
-                on,
-                id -> {
-                    Heading.requireSearchable(this, on);
-                    List<Match> matches = new ArrayList<>();
-                    boolean isComplete =
-                            on.topic()
-                                    .past()
-                                    .search(
-                                            id,
-                                            (email, envelope) -> {
-                                                Heading it = Heading.of(envelope);
-                                                if (it.contains(text)) {
-                                                    matches.add(
-                                                            new Match(
-                                                                    email,
-                                                                    envelope.date()
-                                                                            .flatMap(
-                                                                                    SentDate
-                                                                                            ::moment),
-                                                                    it.from(),
-                                                                    it.subject()));
-                                                }
-                                                return matches.size() < PastLimits.FOUND_MESSAGES;
-                                            });
-                    return new Found(matches, isComplete);
-                });
+        return Replays.of(account, on, id -> search(id, on));
+    }
+
+    private Found search(AccountId id, Call<PastTopic> on) {
+        Heading.requireSearchable(this, on);
+        List<Match> matches = new ArrayList<>();
+        BiPredicate<EmailId, Envelope> collectUntilFull =
+                (email, envelope) -> {
+                    match(email, envelope).ifPresent(matches::add);
+                    return matches.size() < PastLimits.FOUND_MESSAGES;
+                };
+        boolean isComplete = on.topic().past().search(id, collectUntilFull);
+        return new Found(matches, isComplete);
+    }
+
+    private Optional<Match> match(EmailId email, Envelope envelope) {
+        Heading heading = Heading.of(envelope);
+        if (!heading.contains(text)) {
+            return Optional.empty();
+        }
+        Optional<Instant> sent = envelope.date().flatMap(SentDate::moment);
+        return Optional.of(new Match(email, sent, heading.from(), heading.subject()));
     }
 
     @Override

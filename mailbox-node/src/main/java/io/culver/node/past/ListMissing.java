@@ -1,5 +1,6 @@
 package io.culver.node.past;
 
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -77,29 +78,29 @@ public record ListMissing(
 
     @Override
     public Missing run(Call<PastTopic> on) {
-        return Replays.of(
-                account,
-                on,
-                id -> {
-                    var authors = ChangeAuthor.shownTo(on, id);
-                    List<Entry> page =
-                            Cursors.page(
-                                            this,
-                                            on.topic().missing().list(id, mailbox, since).stream())
-                                    .stream()
-                                    .map(it ->
-                                            new Entry(
-                                                    it.id(),
-                                                    it.first(),
-                                                    it.last(),
-                                                    it.kind(),
-                                                    it.mailbox().name(),
-                                                    it.messages(),
-                                                    it.inTrash(),
-                                                    authors.apply(it.author())))
-                                    .toList();
-                    return new Missing(page, Cursors.after(this, page));
-                });
+        return Replays.of(account, on, id -> list(id, on));
+    }
+
+    private Missing list(AccountId id, Call<PastTopic> on) {
+        var authors = ChangeAuthor.shownTo(on, id);
+        List<Loss> losses = on.topic().missing().list(id, mailbox, since);
+        List<Entry> page =
+                Cursors.page(this, losses.stream()).stream()
+                        .map(loss -> entry(loss, authors.apply(loss.author())))
+                        .toList();
+        return new Missing(page, Cursors.after(this, page));
+    }
+
+    private static Entry entry(Loss loss, ChangeAuthor by) {
+        return new Entry(
+                loss.id(),
+                loss.first(),
+                loss.last(),
+                loss.kind(),
+                loss.mailbox().name(),
+                loss.messages(),
+                loss.inTrash(),
+                by);
     }
 
     @Override

@@ -125,26 +125,18 @@ public record Recovery(
             Consumer<Recovery> progress,
             Work work) {
         boolean preview = operation.preview();
-        var run =
-                new RecoveryRun(
-                        preview,
-                        (done, total) ->
-                                progress.accept(
-                                        new Recovery(
-                                                false,
-                                                done,
-                                                done,
-                                                total,
-                                                List.of(),
-                                                0,
-                                                List.of(),
-                                                List.of(),
-                                                Optional.empty())));
+        var run = new RecoveryRun(preview, (done, total) -> progress.accept(running(done, total)));
         return on.topic()
                 .replays()
                 .inTurn(
                         account,
                         () -> carryOut(account, operation, on, () -> work.on(account, run)));
+    }
+
+    /** A report of progress, which has only the counts. */
+    private static Recovery running(long done, long total) {
+        return new Recovery(
+                false, done, done, total, List.of(), 0, List.of(), List.of(), Optional.empty());
     }
 
     private static Recovery carryOut(

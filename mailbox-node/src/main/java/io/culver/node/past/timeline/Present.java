@@ -65,22 +65,22 @@ public final class Present {
                 && home.map(this::mayUse).orElseGet(() -> mayCreate(then.name()))
                 && switch (burst.kind()) {
                     case DELETED, MOVED, MARKED, RESTORED, MAILBOX_DELETED -> true;
-                    case FLAGGED ->
-                            home.filter(it ->
-                                            burst.flags()
-                                                            .orElseThrow()
-                                                            .flags()
-                                                            .equals(Flags.of(Flag.DELETED))
-                                                    || (it.ownSeen().isEmpty()
-                                                            && has(it, Right.WRITE)
-                                                            && has(it, Right.SEEN)))
-                                    .isPresent();
-                    case MAILBOX_RENAMED ->
-                            mayCreate(then.name())
-                                    && now.mailbox(then.id())
-                                            .filter(it -> has(it, Right.DELETE))
-                                            .isPresent();
+                    case FLAGGED -> home.isPresent() && mayChangeFlags(burst, home.get());
+                    case MAILBOX_RENAMED -> mayRenameBack(then);
                 };
+    }
+
+    private boolean mayRenameBack(MailboxState then) {
+        return mayCreate(then.name())
+                && now.mailbox(then.id()).filter(renamed -> has(renamed, Right.DELETE)).isPresent();
+    }
+
+    /** The rights of {@link #mayUse} suffice for {@code \Deleted} alone. */
+    private boolean mayChangeFlags(Burst burst, MailboxState mailbox) {
+        if (burst.flags().orElseThrow().flags().equals(Flags.of(Flag.DELETED))) {
+            return true;
+        }
+        return mailbox.ownSeen().isEmpty() && has(mailbox, Right.WRITE) && has(mailbox, Right.SEEN);
     }
 
     private boolean has(MailboxState mailbox, Right right) {
@@ -152,14 +152,16 @@ public final class Present {
             case DELETED, MOVED, MAILBOX_DELETED ->
                     home.isPresent() && atHome.size() == emails.size();
             case MAILBOX_RENAMED ->
-                    home.filter(it ->
-                                    it.name().equals(burst.mailbox().name())
-                                            && (it.id().equals(burst.mailbox().id())
-                                                    || !atHome.isEmpty()))
-                            .isPresent();
+                    home.isPresent() && isRenamedBack(burst.mailbox(), home.get(), atHome);
             case RESTORED -> atHome.isEmpty();
             case MARKED, FLAGGED -> false;
         };
+    }
+
+    /** Another mailbox with the former name counts only if it has some of the messages. */
+    private static boolean isRenamedBack(MailboxState then, MailboxState home, EmailSet atHome) {
+        return home.name().equals(then.name())
+                && (home.id().equals(then.id()) || !atHome.isEmpty());
     }
 
     /** The messages of a burst as they were; restored ones as they are. */
