@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Adds the account whole or not at all. Fails with {@code ALREADY_EXISTS}. */
 @Description(
@@ -73,19 +74,16 @@ public record UnpackAccount(
             } else if (task.kept(WasAbsent.class).isPresent()) {
                 return latest.get();
             }
+            LongConsumer report =
+                    messages -> {
+                        var unpacked = new Unpacked(owner.login(), messages, List.of());
+                        latest.set(unpacked);
+                        progress.accept(unpacked);
+                    };
+            var terms = new AccountMoves.Terms(replace, keepRights);
             List<String> dropped =
                     new AccountMoves(OwnService.of(on))
-                            .unpack(
-                                    () -> files.open(file),
-                                    name,
-                                    new AccountMoves.Terms(replace, keepRights),
-                                    it ->
-                                            progress.accept(
-                                                    latest.updateAndGet(_ ->
-                                                            new Unpacked(
-                                                                    owner.login(),
-                                                                    it,
-                                                                    List.of()))));
+                            .unpack(() -> files.open(file), name, terms, report);
             return new Unpacked(owner.login(), latest.get().messages(), dropped);
         } catch (IOException _) {
             throw new MailException(MailError.CORRUPTION, name + " is damaged");

@@ -234,18 +234,14 @@ final class AccountCopy {
     /** How a state differs from the one before the run, apart from its messages. */
     List<String> differences(AccountState state) {
         List<String> all = new ArrayList<>();
-        for (MailboxState it : state.mailboxes()) {
-            before.mailbox(it.name())
-                    .ifPresentOrElse(
-                            old ->
-                                    differences(old, it)
-                                            .forEach(what ->
-                                                    all.add(
-                                                            it.name()
-                                                                    + ": "
-                                                                    + what
-                                                                    + " has changed")),
-                            () -> all.add(it.name() + ": is new"));
+        for (MailboxState mailbox : state.mailboxes()) {
+            Optional<MailboxState> old = before.mailbox(mailbox.name());
+            if (old.isEmpty()) {
+                all.add(mailbox.name() + ": is new");
+            } else {
+                differences(old.get(), mailbox)
+                        .forEach(what -> all.add(mailbox.name() + ": " + what + " has changed"));
+            }
         }
         before.mailboxes().stream()
                 .filter(it -> state.mailbox(it.name()).isEmpty())
