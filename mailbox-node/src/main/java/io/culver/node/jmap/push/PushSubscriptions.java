@@ -26,98 +26,118 @@ import java.util.function.Predicate;
 /**
  * The subscriptions of each account, as one row of the registry: the log would keep their addresses
  * and keys after they are destroyed. RFC 8620 §7.2
+ *
+ * <p>Reading an account's subscriptions erases those that have expired, and so may write. A client
+ * sees only the subscriptions that were created with its credential. Thread-safe.
  */
 public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
     static final String SECTIONS = "push-";
 
     /**
-     * The row.
+     * The row of one account. Its fields are stored.
      *
-     * @param created when subscriptions were, in the last hour
+     * @param created the times at which subscriptions were created in the last hour, for the rate
+     *     limit
      */
-    public record Listed(List<StoredPush> subscriptions, List<Instant> created) {}
+    public record Row(List<StoredPush> subscriptions, List<Instant> created) {}
 
     Instant now() {
         return environment.node().clock().instant().truncatedTo(ChronoUnit.SECONDS);
     }
 
-    private Table<Listed> table(String section) {
+    /** Each row is sealed, as it has addresses and keys. */
+    private Table<Row> table(String section) {
         return new Table<>(
-                environment.registry(), section, Listed.class, environment.secrets(), _ -> true);
+                environment.registry(), section, Row.class, environment.secrets(), _ -> true);
     }
 
-    private Table<Listed> table(AccountId account) {
+    private Table<Row> table(AccountId account) {
         return table(Table.sectionOf(SECTIONS, account));
     }
 
-    /** Also drops what has expired. Writes only if anything differs. */
-    private List<StoredPush> change(AccountId account, Consumer<Listed> change) {
+    /**
+     * Changes an account's row atomically, drops what has expired, and returns the subscriptions
+     * that remain. Writes only if anything differs.
+     *
+     * @param edit changes the lists of a copy in place; is called again if another change came
+     *     first
+     */
+    private List<StoredPush> change(AccountId account, Consumer<Row> edit) {
         return table(account)
-                .update(
-                        account.toString(),
-                        row -> {
-                            var next =
-                                    new Listed(
-                                            new ArrayList<>(
-                                                    row.map(Listed::subscriptions)
-                                                            .orElse(List.of())),
-                                            new ArrayList<>(
-                                                    row.map(Listed::created).orElse(List.of())));
-
-                            next.subscriptions.removeIf(this::hasExpired);
-                            next.created.removeIf(
-                                    it -> it.plus(Duration.ofHours(1)).isBefore(now()));
-                            change.accept(next);
-                            next.subscriptions.removeIf(this::hasExpired);
-                            return Optional.of(next)
-                                    .filter(it ->
-                                            !it.subscriptions.isEmpty() || !it.created.isEmpty());
-                        })
-                .map(Listed::subscriptions)
+                .update(account.toString(), stored -> edited(stored, edit))
+                .map(Row::subscriptions)
                 .orElse(List.of());
     }
 
-    List<StoredPush> all(AccountId account) {
+    /** Absent if nothing is left, which deletes the row. */
+    private Optional<Row> edited(Optional<Row> stored, Consumer<Row> edit) {
+        var subscriptions = new ArrayList<>(stored.map(Row::subscriptions).orElse(List.of()));
+        var created = new ArrayList<>(stored.map(Row::created).orElse(List.of()));
+        subscriptions.removeIf(this::hasExpired);
+        created.removeIf(time -> time.plus(Duration.ofHours(1)).isBefore(now()));
+
+        var row = new Row(subscriptions, created);
+        edit.accept(row);
+        subscriptions.removeIf(this::hasExpired); // the edit may have set an expiry in the past
+        return subscriptions.isEmpty() && created.isEmpty() ? Optional.empty() : Optional.of(row);
+    }
+
+    /** Erases an account's expired subscriptions, and returns the others. */
+    List<StoredPush> unexpired(AccountId account) {
+        // Each change drops what has expired, so one that edits nothing is enough.
         return change(account, _ -> {});
     }
 
     /**
-     * Those that get pushes: none in a copy of the store. Reads each time, as another node may have
-     * destroyed some.
+     * The subscriptions that get pushes: none in a copy of the store. Reads each time, as another
+     * node may have destroyed some.
      */
     List<StoredPush> active(AccountId account) {
         return environment.copy().isHeld()
                 ? List.of()
-                : all(account).stream().filter(StoredPush::isVerified).toList();
+                : unexpired(account).stream().filter(StoredPush::isVerified).toList();
     }
 
     /** Stores the account's login name in its subscriptions, and returns them. */
     List<StoredPush> rename(AccountId account, LoginName login) {
         return change(
-                account, row -> row.subscriptions.replaceAll(it -> it.with(it.terms(), login)));
+                account,
+                row -> row.subscriptions.replaceAll(push -> push.with(push.terms(), login)));
     }
 
+    /** Erases what has expired in the rows of all accounts of one section. */
     void dropExpired(String section) {
         table(section).stream()
-                .filter(it ->
-                        it.getValue().subscriptions.isEmpty()
-                                || it.getValue().subscriptions.stream().anyMatch(this::hasExpired))
-                .forEach(it ->
-                        remove(new AccountId(UUID.fromString(it.getKey())), this::hasExpired));
+                .filter(named -> needsSweeping(named.getValue()))
+                .map(named -> new AccountId(UUID.fromString(named.getKey())))
+                .forEach(account -> remove(account, this::hasExpired));
+    }
+
+    /** A row without subscriptions is kept only for the rate limit, and so for an hour. */
+    private boolean needsSweeping(Row row) {
+        return row.subscriptions.isEmpty() || row.subscriptions.stream().anyMatch(this::hasExpired);
     }
 
     private boolean hasExpired(StoredPush push) {
         return !push.terms().expires().isAfter(now());
     }
 
+    private static boolean belongsTo(StoredPush push, String credential) {
+        return push.credential().equals(credential);
+    }
+
+    /** The subscriptions that were created with the credential of this login. */
     public List<PushSubscription> of(Identity login) {
-        return all(login.account()).stream()
-                .filter(it -> it.credential().equals(login.credential()))
+        return unexpired(login.account()).stream()
+                .filter(push -> belongsTo(push, login.credential()))
                 .map(StoredPush::terms)
                 .toList();
     }
 
-    /** Sends the code in the background. Fails with a {@link SetError}. */
+    /**
+     * Stores a subscription, and sends its verification code in the background. Fails with a {@link
+     * SetError}.
+     */
     public PushSubscription create(
             Identity login, PushSubscription given, PushSubscription.Target target) {
         if (login.actingAccount().isPresent()) {
@@ -132,107 +152,109 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
         calls.requireUsable(target);
         var _ = calls.key().publicKey(); // creates the key, without which PushExpiry erases nothing
 
+        PushSubscription terms = bounded(login, "P" + randomHex(), given);
+        String code = randomHex();
         var push =
                 new StoredPush(
-                        bounded(login, "P" + secret(), given),
-                        target,
-                        login.credential(),
-                        secret(),
-                        "mailto:postmaster@"
-                                + environment
-                                        .forms()
-                                        .domainOf(login.user())
-                                        .map(String::valueOf)
-                                        .orElse("localhost"),
-                        Optional.empty());
-        var _ =
-                change(
-                        login.account(),
-                        row -> {
-                            if (row.subscriptions.size() >= PushLimits.SUBSCRIPTIONS) {
-                                throw new SetError(
-                                        "overQuota",
-                                        "An account can have "
-                                                + PushLimits.SUBSCRIPTIONS
-                                                + " subscriptions");
-                            }
-                            if (row.created.size() >= PushLimits.CREATED_PER_HOUR) {
-                                throw new SetError(
-                                        "rateLimit",
-                                        "Too many subscriptions were created in the last hour");
-                            }
-                            row.subscriptions.add(push);
-                            row.created.add(now());
-                        });
+                        terms, target, login.credential(), code, contact(login), Optional.empty());
+        var _ = change(login.account(), row -> addWithinLimits(row, push));
         var _ =
                 environment
                         .node()
                         .threads()
                         .calls()
-                        .submit(() ->
-                                calls.post(
-                                        push,
-                                        "code",
-                                        "{\"@type\":\"PushVerification\",\"pushSubscriptionId\":\"%s\",\"verificationCode\":\"%s\"}"
-                                                .formatted(push.id(), push.code())));
-        return push.terms();
-    }
-
-    /** An expiry in the past destroys it. Fails with a {@link SetError}. */
-    public PushSubscription update(Identity login, PushSubscription given) {
-        PushSubscription terms = bounded(login, given.id(), given);
-        var _ =
-                change(
-                        login.account(),
-                        row -> {
-                            StoredPush before =
-                                    row.subscriptions.stream()
-                                            .filter(it ->
-                                                    it.id().equals(terms.id())
-                                                            && it.credential()
-                                                                    .equals(login.credential()))
-                                            .findAny()
-                                            .orElseThrow(SetError::notFound);
-                            if (!terms.code().equals(before.terms().code())
-                                    && !MessageDigest.isEqual(
-                                            terms.code().getBytes(StandardCharsets.UTF_8),
-                                            before.code().getBytes(StandardCharsets.UTF_8))) {
-                                throw SetError.invalid(
-                                        "verificationCode", "It is not the one that was pushed");
-                            }
-                            mark(environment.owners().owner(login.account()), terms.expires());
-                            row.subscriptions.set(
-                                    row.subscriptions.indexOf(before),
-                                    before.with(terms, login.user()));
-                        });
+                        .submit(() -> calls.post(push, "code", verification(push)));
         return terms;
     }
 
-    /** Writes at most one entry a day. */
-    private void mark(AccountOwner owner, Instant expires) {
+    /** The address at which the operator of a push service reaches that of this server. */
+    private String contact(Identity login) {
+        String domain =
+                environment.forms().domainOf(login.user()).map(String::valueOf).orElse("localhost");
+        return "mailto:postmaster@" + domain;
+    }
+
+    private void addWithinLimits(Row row, StoredPush push) {
+        if (row.subscriptions.size() >= PushLimits.SUBSCRIPTIONS) {
+            throw new SetError(
+                    "overQuota",
+                    "An account can have " + PushLimits.SUBSCRIPTIONS + " subscriptions");
+        }
+        if (row.created.size() >= PushLimits.CREATED_PER_HOUR) {
+            throw new SetError("rateLimit", "Too many subscriptions were created in the last hour");
+        }
+        row.subscriptions.add(push);
+        row.created.add(now());
+    }
+
+    private static String verification(StoredPush push) {
+        return "{\"@type\":\"PushVerification\",\"pushSubscriptionId\":\"%s\",\"verificationCode\":\"%s\"}"
+                .formatted(push.id(), push.code());
+    }
+
+    /**
+     * Verifies, renews or changes a subscription. An expiry in the past destroys it. Fails with a
+     * {@link SetError}.
+     */
+    public PushSubscription update(Identity login, PushSubscription given) {
+        PushSubscription terms = bounded(login, given.id(), given);
+        var _ = change(login.account(), row -> replaceTerms(row, login, terms));
+        return terms;
+    }
+
+    private void replaceTerms(Row row, Identity login, PushSubscription terms) {
+        StoredPush before =
+                row.subscriptions.stream()
+                        .filter(push -> push.id().equals(terms.id()))
+                        .filter(push -> belongsTo(push, login.credential()))
+                        .findAny()
+                        .orElseThrow(SetError::notFound);
+        boolean keepsCode = terms.code().equals(before.terms().code());
+        if (!keepsCode && !isPushedCode(terms.code(), before)) {
+            throw SetError.invalid("verificationCode", "It is not the one that was pushed");
+        }
+        // Before the row is stored: the commits of an account without the mark are not pushed.
+        extendMark(environment.owners().owner(login.account()), terms.expires());
+        row.subscriptions.set(row.subscriptions.indexOf(before), before.with(terms, login.user()));
+    }
+
+    /** Compares in constant time, as the code is a secret. */
+    private static boolean isPushedCode(String code, StoredPush push) {
+        return MessageDigest.isEqual(
+                code.getBytes(StandardCharsets.UTF_8),
+                push.code().getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Makes the account's {@link PushMark} last until a subscription expires. Writes at most one
+     * entry a day.
+     */
+    private void extendMark(AccountOwner owner, Instant expires) {
         if (expires.isAfter(now()) && !PushMark.OWN.lasts(owner.currentOutline(), expires)) {
             PushMark.OWN.set(owner, now());
         }
     }
 
-    /** An access token is soon replaced, so its end does not count. */
+    /**
+     * The terms as they are granted: they end with the login's credential, and after {@link
+     * PushLimits#AGE} at the latest.
+     */
     private PushSubscription bounded(Identity login, String id, PushSubscription given) {
         if (given.device().length() + String.join(" ", given.types()).length() > PushLimits.TEXT) {
             throw new SetError("tooLarge", "deviceClientId and types are too long");
         }
-        Instant end =
+        // An access token is soon replaced, so its end does not count.
+        Instant credentialEnd =
                 login.expires()
                         .filter(_ -> !login.credential().equals(Identity.TOKEN))
                         .orElse(Instant.MAX);
-        return new PushSubscription(
-                id,
-                given.device(),
-                given.code(),
-                Collections.min(List.of(given.expires(), end, now().plus(PushLimits.AGE))),
-                given.types());
+        Instant expires =
+                Collections.min(
+                        List.of(given.expires(), credentialEnd, now().plus(PushLimits.AGE)));
+        return new PushSubscription(id, given.device(), given.code(), expires, given.types());
     }
 
-    private String secret() {
+    private String randomHex() {
         byte[] octets = new byte[16];
         environment.node().random().nextBytes(octets);
         return HexFormat.of().formatHex(octets);
@@ -243,19 +265,20 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
     }
 
     /**
-     * Destroys those of a credential. A row that cannot be read must not keep a password from being
-     * changed.
+     * Destroys the subscriptions of a credential. A row that cannot be read must not keep a
+     * password from being changed.
      */
     public void revoke(AccountId account, String credential) {
         try {
             remove(
                     account,
-                    it -> credential.equals(SessionEnd.ALL) || it.credential().equals(credential));
+                    push -> credential.equals(SessionEnd.ALL) || belongsTo(push, credential));
         } catch (MailException _) {
             forget(account);
         }
     }
 
+    /** Deletes an account's row, even if it is damaged. */
     public void forget(AccountId account) {
         table(account).delete(account.toString());
     }

@@ -70,7 +70,7 @@ class PushErasureTest extends PushFixture {
         Identity ada = subscriber("ada");
         commit(node, ada.account(), new Request.Subscribe(new MailboxName("a")));
         eventually(() -> pushes(node, "refused") == 2);
-        var held = new ArrayList<>(subscriptions.all(ada.account()));
+        var held = new ArrayList<>(subscriptions.unexpired(ada.account()));
         expireAt(ada, Instant.EPOCH);
         assertTrue(heapHasTarget());
         assertEquals(url, held.removeFirst().target().url());

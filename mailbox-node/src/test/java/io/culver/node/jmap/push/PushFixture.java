@@ -102,7 +102,7 @@ abstract class PushFixture {
                                 new PushSubscription("", "d", "", Instant.MAX, types),
                                 new PushSubscription.Target(url, key, AUTH))
                         .id();
-        String code = subscriptions.all(user.account()).getFirst().code();
+        String code = subscriptions.unexpired(user.account()).getFirst().code();
         var _ = subscriptions.update(user, new PushSubscription(id, "d", code, Instant.MAX, types));
         return user;
     }
