@@ -18,8 +18,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,29 +50,20 @@ public final class VapidKey {
         if (known == null) {
             Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
             known =
-                    table.update(
-                                    "vapid",
-                                    row ->
-                                            Optional.of(
-                                                    row.map(it ->
-                                                                    new Stored(
-                                                                            it.point, it.pkcs8,
-                                                                            now))
-                                                            .orElseGet(() -> {
-                                                                KeyPair keys = PushCipher.newKeys();
-                                                                return new Stored(
-                                                                        BASE64.encodeToString(
-                                                                                PushCipher.point(
-                                                                                        keys
-                                                                                                .getPublic())),
-                                                                        BASE64.encodeToString(
-                                                                                keys.getPrivate()
-                                                                                        .getEncoded()),
-                                                                        now);
-                                                            })))
+                    table.update("vapid", row -> Optional.of(readOrCreated(row, now)))
                             .orElseThrow();
         }
         return known;
+    }
+
+    private static Stored readOrCreated(Optional<Stored> row, Instant now) {
+        if (row.isPresent()) {
+            return new Stored(row.get().point, row.get().pkcs8, now);
+        }
+        KeyPair keys = PushCipher.newKeys();
+        String point = BASE64.encodeToString(PushCipher.point(keys.getPublic()));
+        String pkcs8 = BASE64.encodeToString(keys.getPrivate().getEncoded());
+        return new Stored(point, pkcs8, now);
     }
 
     /** False if nobody has ever used JMAP. */
@@ -88,38 +77,30 @@ public final class VapidKey {
 
     /** The header for a push to this address. RFC 8292 §3 */
     String authorization(URI address, String contact) {
-        String origin =
-                "https://"
-                        + address.getHost().toLowerCase(Locale.ROOT)
-                        + (address.getPort() < 0 || address.getPort() == 443
-                                ? ""
-                                : ":" + address.getPort());
-        String signed =
-                Stream.of(
-                                "{\"typ\":\"JWT\",\"alg\":\"ES256\"}",
-                                RecordJson.write(
-                                        new Claims(
-                                                origin,
-                                                clock.instant()
-                                                        .plus(Duration.ofHours(12))
-                                                        .getEpochSecond(),
-                                                contact)))
-                        .map(it -> BASE64.encodeToString(it.getBytes(StandardCharsets.UTF_8)))
-                        .collect(Collectors.joining("."));
+        String origin = origin(address);
+        long expires = clock.instant().plus(Duration.ofHours(12)).getEpochSecond();
+        String claims = RecordJson.write(new Claims(origin, expires, contact));
+        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims);
+        return "vapid t=" + signed + "." + signature(signed) + ", k=" + publicKey();
+    }
+
+    private static String origin(URI address) {
+        String host = address.getHost().toLowerCase(Locale.ROOT);
+        boolean hasDefaultPort = address.getPort() < 0 || address.getPort() == 443;
+        return "https://" + host + (hasDefaultPort ? "" : ":" + address.getPort());
+    }
+
+    private static String base64(String json) {
+        return BASE64.encodeToString(json.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private String signature(String signed) {
         try {
-            Signature signature = Signature.getInstance("SHA256withECDSAinP1363Format");
-            signature.initSign(
-                    KeyFactory.getInstance("EC")
-                            .generatePrivate(
-                                    new PKCS8EncodedKeySpec(
-                                            Base64.getUrlDecoder().decode(stored().pkcs8))));
-            signature.update(signed.getBytes(StandardCharsets.US_ASCII));
-            return "vapid t="
-                    + signed
-                    + "."
-                    + BASE64.encodeToString(signature.sign())
-                    + ", k="
-                    + publicKey();
+            Signature signer = Signature.getInstance("SHA256withECDSAinP1363Format");
+            var privateKey = new PKCS8EncodedKeySpec(Base64.getUrlDecoder().decode(stored().pkcs8));
+            signer.initSign(KeyFactory.getInstance("EC").generatePrivate(privateKey));
+            signer.update(signed.getBytes(StandardCharsets.US_ASCII));
+            return BASE64.encodeToString(signer.sign());
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("every Java has ES256", e);
         }

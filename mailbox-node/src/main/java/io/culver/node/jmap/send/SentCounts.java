@@ -31,35 +31,29 @@ public record SentCounts(Registry registry, int perHour) {
                 table(account)
                         .update(
                                 account.toString(),
-                                row -> {
-                                    NavigableMap<Instant, Integer> counts =
-                                            new TreeMap<>(Map.of(minute, recipients));
-                                    row.ifPresent(hour ->
-                                            hour.minutes.forEach(it ->
-                                                    counts.merge(
-                                                            it.begin,
-                                                            it.recipients,
-                                                            Integer::sum)));
-                                    counts.headMap(minute.minus(Duration.ofHours(1))).clear();
-                                    if (recipients > 0
-                                            && counts.values().stream().mapToLong(it -> it).sum()
-                                                    > perHour) {
-                                        throw new SetError(
-                                                "rateLimit",
-                                                "An account may send to "
-                                                        + perHour
-                                                        + " recipients in an hour");
-                                    }
-                                    return Optional.of(
-                                            new Hour(
-                                                    counts.entrySet().stream()
-                                                            .filter(it -> it.getValue() > 0)
-                                                            .map(it ->
-                                                                    new Minute(
-                                                                            it.getKey(),
-                                                                            it.getValue()))
-                                                            .toList()));
-                                });
+                                row -> Optional.of(plus(row, minute, recipients)));
+    }
+
+    /**
+     * Adds to the count of a minute, and drops the minutes that are more than an hour before it.
+     */
+    private Hour plus(Optional<Hour> row, Instant minute, int recipients) {
+        NavigableMap<Instant, Integer> counts = new TreeMap<>(Map.of(minute, recipients));
+        for (Minute stored : row.map(Hour::minutes).orElse(List.of())) {
+            counts.merge(stored.begin, stored.recipients, Integer::sum);
+        }
+        counts.headMap(minute.minus(Duration.ofHours(1))).clear();
+
+        long total = counts.values().stream().mapToLong(Integer::longValue).sum();
+        if (recipients > 0 && total > perHour) {
+            throw new SetError(
+                    "rateLimit", "An account may send to " + perHour + " recipients in an hour");
+        }
+        return new Hour(
+                counts.entrySet().stream()
+                        .filter(count -> count.getValue() > 0)
+                        .map(count -> new Minute(count.getKey(), count.getValue()))
+                        .toList());
     }
 
     public void forget(AccountId account) {
