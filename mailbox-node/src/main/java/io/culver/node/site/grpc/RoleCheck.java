@@ -11,24 +11,41 @@ import io.grpc.StatusRuntimeException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** Refuses the calls of front ends unless the site is the primary. Search nodes go on indexing. */
+/**
+ * Refuses the calls that front ends make for users, unless the site is the primary. All other calls
+ * are accepted in every role, so search nodes continue to index at a standby.
+ *
+ * <p>It uses the role that the node knows, and reads nothing. The store checks the role again
+ * before each write.
+ */
 public record RoleCheck(KnownSite site) implements ServerInterceptor {
-    static final Pattern OF_USERS =
+    /** Each method of these services is for users, except {@link #FOR_SEARCH_NODES}. */
+    private static final String USER_SERVICES =
+            "(Directory|Submission|Quotas|Emails|JmapUsers|Filters|Mailboxes|Maildrops|Messages|Operations)";
+
+    /** The methods of Directory and Messages that a search node needs to build an index. */
+    private static final String FOR_SEARCH_NODES = "AccountIds$|Describe$|Read$";
+
+    /** The methods of the service Changes that return a mailbox's changes to a front end. */
+    private static final String USER_CHANGES = "Changes/(Since|News|Vanished)";
+
+    /** Matches the full names of the methods that only a primary serves. */
+    static final Pattern ONLY_AT_PRIMARY =
             Pattern.compile(
-                    "culver\\.mailbox\\.v1\\.((Directory|Submission|Quotas|Emails|JmapUsers|Filters|Mailboxes|Maildrops|Messages|Operations)/(?!AccountIds$|Describe$|Read$).*|Changes/(Since|News|Vanished))");
+                    "culver\\.mailbox\\.v1\\.(%s/(?!%s).*|%s)"
+                            .formatted(USER_SERVICES, FOR_SEARCH_NODES, USER_CHANGES));
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        Site now = site.known();
-        if (now.serves()
-                || !OF_USERS.matcher(call.getMethodDescriptor().getFullMethodName()).matches()) {
+        Site known = site.known();
+        String method = call.getMethodDescriptor().getFullMethodName();
+        if (known.serves() || !ONLY_AT_PRIMARY.matcher(method).matches()) {
             return next.startCall(call, headers);
         }
-        StatusRuntimeException refused = GrpcErrors.toStatus(now.refusal());
-        call.close(
-                refused.getStatus(),
-                Objects.requireNonNullElseGet(refused.getTrailers(), Metadata::new));
-        return new ServerCall.Listener<>() {};
+        StatusRuntimeException refusal = GrpcErrors.toStatus(known.refusal());
+        Metadata trailers = Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new);
+        call.close(refusal.getStatus(), trailers);
+        return new ServerCall.Listener<>() {}; // ignores the requests of the closed call
     }
 }

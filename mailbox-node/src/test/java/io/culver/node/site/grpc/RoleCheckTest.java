@@ -14,7 +14,7 @@ class RoleCheckTest {
     void onlyTheseServicesAnswerInEveryRole() {
         Set<String> open =
                 MethodCallers.listed().stream()
-                        .filter(RoleCheck.OF_USERS.asMatchPredicate().negate())
+                        .filter(RoleCheck.ONLY_AT_PRIMARY.asMatchPredicate().negate())
                         .map(it -> it.replaceAll(".*\\.|/.*", ""))
                         .filter(it -> !it.endsWith("Administration"))
                         .collect(Collectors.toCollection(TreeSet::new));
