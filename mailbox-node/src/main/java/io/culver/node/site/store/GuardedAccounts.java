@@ -41,7 +41,7 @@ final class GuardedAccounts {
     private record Directory(AccountDirectory all, WriteGuard guard) implements AccountDirectory {
         @Override
         public boolean add(DirectoryEntry entry) {
-            return guard.record(entry.account(), () -> all.add(entry));
+            return guard.changeAndGet(entry.account(), () -> all.add(entry));
         }
 
         @Override
@@ -56,13 +56,13 @@ final class GuardedAccounts {
 
         @Override
         public AccountDirectory.Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
-            return guard.record(entry.account(), () -> all.replace(entry, next));
+            return guard.changeAndGet(entry.account(), () -> all.replace(entry, next));
         }
 
         @Override
         public boolean delete(LoginName name, Instant time) {
             return all.find(name)
-                    .filter(it -> guard.record(it.account(), () -> all.delete(name, time)))
+                    .filter(it -> guard.changeAndGet(it.account(), () -> all.delete(name, time)))
                     .isPresent();
         }
 
@@ -115,17 +115,17 @@ final class GuardedAccounts {
 
         @Override
         public boolean add(AccountId account, StoredCredential credential) {
-            return guard.record(account, () -> all.add(account, credential));
+            return guard.changeAndGet(account, () -> all.add(account, credential));
         }
 
         @Override
         public boolean replace(AccountId account, StoredCredential expected, Octets next) {
-            return guard.record(account, () -> all.replace(account, expected, next));
+            return guard.changeAndGet(account, () -> all.replace(account, expected, next));
         }
 
         @Override
         public boolean delete(AccountId account, String id) {
-            return guard.record(account, () -> all.delete(account, id));
+            return guard.changeAndGet(account, () -> all.delete(account, id));
         }
 
         @Override
@@ -142,7 +142,7 @@ final class GuardedAccounts {
 
         @Override
         public boolean swap(AccountId account, Optional<UUID> expected, StoredLogins next) {
-            return guard.record(account, () -> all.swap(account, expected, next));
+            return guard.changeAndGet(account, () -> all.swap(account, expected, next));
         }
 
         @Override
@@ -222,7 +222,7 @@ final class GuardedAccounts {
 
         private boolean write(Registry.Row row, Supplier<Boolean> write) {
             return Sections.isShipped(row.section())
-                    ? guard.record(() -> RecordKey.of(row), write)
+                    ? guard.changeAndGet(() -> RecordKey.of(row), write)
                     : write.get();
         }
     }

@@ -76,7 +76,7 @@ final class GuardedSettings {
 
         private boolean write(AccountId row, Supplier<Boolean> write) {
             return row.equals(StoredGlobalScripts.ROW)
-                    ? guard.record(() -> RecordKey.SCRIPTS, write)
+                    ? guard.changeAndGet(() -> RecordKey.SCRIPTS, write)
                     : write.get();
         }
     }
