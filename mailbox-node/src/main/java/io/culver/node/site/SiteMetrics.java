@@ -40,11 +40,12 @@ final class SiteMetrics {
             complete = Optional.of(own.time().or(() -> complete).orElseGet(node::now));
             leftOut = own.leftOut();
         } else {
-            Optional<SiteRows.Heard> heard = site.standby().map(_ -> node.rows().heard());
+            Optional<SiteRows.StandbyReport> report =
+                    site.standby().map(_ -> node.rows().standbyReport());
             complete =
-                    heard.flatMap(SiteRows.Heard::complete)
+                    report.flatMap(SiteRows.StandbyReport::complete)
                             .or(() -> site.standby().map(Site.Standby::added));
-            leftOut = heard.map(SiteRows.Heard::leftOut).orElse(0L);
+            leftOut = report.map(SiteRows.StandbyReport::leftOut).orElse(0L);
         }
     }
 }

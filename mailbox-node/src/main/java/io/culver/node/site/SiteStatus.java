@@ -57,13 +57,15 @@ public record SiteStatus(
                 Optional.of(site)
                         .filter(it -> it.role().isStandby())
                         .map(_ -> node.rows().completeness());
-        Optional<SiteRows.Heard> heard = site.standby().map(_ -> node.rows().heard());
+        Optional<SiteRows.StandbyReport> report =
+                site.standby().map(_ -> node.rows().standbyReport());
         List<LeftOut> named =
-                own.isPresent() || (site.wasForced() && heard.isEmpty())
+                own.isPresent() || (site.wasForced() && report.isEmpty())
                         ? node.rows().allLeftOut().toList()
                         : List.of();
         Optional<Instant> complete =
-                own.flatMap(Completeness::time).or(() -> heard.flatMap(SiteRows.Heard::complete));
+                own.flatMap(Completeness::time)
+                        .or(() -> report.flatMap(SiteRows.StandbyReport::complete));
         return new SiteStatus(
                 site.role(),
                 site.term(),
@@ -71,7 +73,7 @@ public record SiteStatus(
                 own.flatMap(_ -> node.rows().link()).map(SiteNetwork.Link::address),
                 complete,
                 complete.map(it -> Duration.between(it, node.now()).toSeconds()),
-                heard.map(SiteRows.Heard::leftOut).orElse((long) named.size()),
+                report.map(SiteRows.StandbyReport::leftOut).orElse((long) named.size()),
                 named.stream()
                         .sorted(Comparator.comparing(LeftOut::name))
                         .limit(NAMED)

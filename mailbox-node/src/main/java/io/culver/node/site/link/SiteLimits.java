@@ -36,7 +36,10 @@ public final class SiteLimits {
     /** After this time, a pass leaves the rest of an account to the next ones. */
     public static final Duration TURN = Duration.ofSeconds(10);
 
-    /** Exceptions in one part. With more, its time of completeness stands still. */
+    /**
+     * Accounts and records that one part may leave out. With more, its time of completeness does
+     * not advance.
+     */
     public static final int LEFT_OUT = 1_000;
 
     /** Missing contents of an account beyond which its log is not followed. */

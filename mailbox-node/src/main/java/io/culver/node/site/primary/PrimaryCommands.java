@@ -47,7 +47,7 @@ public record PrimaryCommands(
                                             it.term());
                         });
         here.site().awaitNotice(pause);
-        var _ = here.rows().hear(_ -> SiteRows.Heard.NEVER);
+        var _ = here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
         return new Invitation(
                 site.installation().orElseThrow(),
                 here.rows().portKey(network).fingerprint(),
@@ -148,19 +148,19 @@ public record PrimaryCommands(
             throw new MailException(
                     MailError.CANNOT, "This site has no standby that could take over");
         }
-        SiteRows.Heard heard = here.rows().heard();
-        if (heard.complete()
+        SiteRows.StandbyReport report = here.rows().standbyReport();
+        if (report.complete()
                 .filter(it -> it.plus(SiteLimits.SWITCH_LAG).isAfter(node.clock().instant()))
                 .isEmpty()) {
             throw new MailException(
                     MailError.CANNOT,
                     "The standby is more than a minute behind: see 'culver site status' there");
         }
-        if (heard.leftOut() > 0) {
+        if (report.leftOut() > 0) {
             throw new MailException(
                     MailError.CANNOT,
                     "The standby leaves out %d accounts or records: 'culver site status' there names them"
-                            .formatted(heard.leftOut()));
+                            .formatted(report.leftOut()));
         }
     }
 
@@ -182,11 +182,11 @@ public record PrimaryCommands(
      */
     public void awaitStandby() {
         Duration step = Duration.ofMillis(100);
-        Instant before = here.rows().heard().time();
+        Instant before = here.rows().standbyReport().time();
         for (Duration left = SiteLimits.START_WAIT;
                 left.isPositive()
                         && here.site().current().serves()
-                        && here.rows().heard().time().equals(before);
+                        && here.rows().standbyReport().time().equals(before);
                 left = left.minus(step)) {
             pause.forAbout(step);
         }

@@ -170,7 +170,10 @@ public record ServedPrimary(
                         .toList();
         // Read last: if another caller has confirmed something meanwhile, this one learns of it.
         return new Primary.Changes(
-                state, here().rows().heard().passes(), pending, listed.size() < SiteLimits.CHANGES);
+                state,
+                here().rows().standbyReport().passes(),
+                pending,
+                listed.size() < SiteLimits.CHANGES);
     }
 
     @Override
@@ -179,8 +182,8 @@ public record ServedPrimary(
         Instant now = clock.instant();
         List<String> stored =
                 here().rows()
-                        .hear(heard -> {
-                            List<String> passes = new ArrayList<>(heard.passes());
+                        .updateStandbyReport(report -> {
+                            List<String> passes = new ArrayList<>(report.passes());
                             pass.seen()
                                     .forEach((part, seen) ->
                                             passes.set(
@@ -188,7 +191,7 @@ public record ServedPrimary(
                                                     passes.get(part).equals(seen)
                                                             ? pass.pass()
                                                             : passes.get(part)));
-                            return new SiteRows.Heard(
+                            return new SiteRows.StandbyReport(
                                     passes, now, pass.lag().map(now::minus), pass.leftOut());
                         })
                         .passes();
@@ -230,7 +233,7 @@ public record ServedPrimary(
                                         here().rows()
                                                 .isRescued(
                                                         account,
-                                                        new SiteRows.Mark(
+                                                        new SiteRows.LogEnd(
                                                                 site.term(), it.seq().value())))
                                 .isPresent());
     }
@@ -311,7 +314,7 @@ public record ServedPrimary(
                         here().plain()
                                 .accountLog()
                                 .head(account)
-                                .map(it -> new SiteRows.Mark(term, it.seq().value())));
+                                .map(it -> new SiteRows.LogEnd(term, it.seq().value())));
     }
 
     @Override

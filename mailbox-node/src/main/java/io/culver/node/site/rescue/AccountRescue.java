@@ -125,7 +125,7 @@ record AccountRescue(
     private Optional<Long> firstUse() {
         return node.rows()
                 .firstUse(account, node.here().site().known().term())
-                .map(SiteRows.Mark::seq)
+                .map(SiteRows.LogEnd::seq)
                 .filter(it -> it >= 0);
     }
 

@@ -35,7 +35,7 @@ final class AccountTurn implements LogCopy.Watcher {
     private final StandbyNode node;
     private final Primary primary;
     private final AccountId account;
-    private final Exceptions.Row row;
+    private final LeftOutRows.Row row;
     private final NameCopy names;
     private final long begun = System.nanoTime();
     private final Set<Long> missing = new TreeSet<>();
@@ -56,7 +56,7 @@ final class AccountTurn implements LogCopy.Watcher {
         }
     }
 
-    AccountTurn(StandbyNode node, Primary primary, Exceptions.Row row) {
+    AccountTurn(StandbyNode node, Primary primary, LeftOutRows.Row row) {
         this.node = node;
         this.primary = primary;
         this.row = row;
@@ -77,7 +77,7 @@ final class AccountTurn implements LogCopy.Watcher {
         } catch (Stop stop) {
             outcome = leftOut(stop.kind, String.valueOf(stop.getMessage()));
         } catch (RuntimeException failure) {
-            outcome = leftOut(LeftOut.Cause.FAILED, Exceptions.reason(failure));
+            outcome = leftOut(LeftOut.Cause.FAILED, LeftOutRows.reason(failure));
         }
         if (!isDiscarded()) {
             row.store(outcome);
@@ -187,7 +187,7 @@ final class AccountTurn implements LogCopy.Watcher {
                 && node.rows()
                         .isRescued(
                                 account,
-                                new SiteRows.Mark(
+                                new SiteRows.LogEnd(
                                         node.here().site().known().term(), head.seq().value()));
     }
 

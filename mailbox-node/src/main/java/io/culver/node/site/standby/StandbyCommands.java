@@ -85,7 +85,7 @@ public record StandbyCommands(StandbyNode node) {
         if (!keepsTime) {
             node.rows()
                     .allLeftOut()
-                    .forEach(it -> node.rows().leaveOut(it.key(), _ -> Optional.empty()));
+                    .forEach(it -> node.rows().updateLeftOut(it.key(), _ -> Optional.empty()));
         }
     }
 
@@ -259,7 +259,7 @@ public record StandbyCommands(StandbyNode node) {
     public void discard(LeftOut account) {
         var _ =
                 node.rows()
-                        .leaveOut(
+                        .updateLeftOut(
                                 account.key(),
                                 _ ->
                                         Optional.of(

@@ -77,11 +77,9 @@ public final class StandbyPass {
             }
             return;
         }
-        var exceptions = new Exceptions(node.here(), before, parts);
+        var leftOut = new LeftOutRows(node.here(), before, parts);
         Map<RecordKey, List<Primary.Pending>> work = new LinkedHashMap<>();
-        exceptions
-                .retried(node.core().node().random())
-                .forEach(it -> work.put(it, new ArrayList<>()));
+        leftOut.retried(node.core().node().random()).forEach(it -> work.put(it, new ArrayList<>()));
         changes.pending().stream()
                 .filter(it -> parts.contains(it.key().part()))
                 .forEach(it -> work.computeIfAbsent(it.key(), _ -> new ArrayList<>()).add(it));
@@ -92,14 +90,14 @@ public final class StandbyPass {
                                         StandbyWork.FOLLOWING.get(() ->
                                                 take(
                                                         primary,
-                                                        exceptions.of(it.getKey()),
+                                                        leftOut.of(it.getKey()),
                                                         it.getValue())))
                         .stream()
                         .flatMap(List::stream)
                         .toList();
-        exceptions.requireStandby();
+        leftOut.requireStandby();
         Completeness after =
-                node.rows().advance(it -> isAlone(it) ? advanced(it, changes, exceptions) : it);
+                node.rows().advance(it -> isAlone(it) ? advanced(it, changes, leftOut) : it);
         if (after.parts().get(parts.iterator().next()).passes().contains(id)) {
             confirm(primary, changes, after, stored);
         } else { // another node has had these parts, too, and this one may have written last
@@ -120,7 +118,7 @@ public final class StandbyPass {
 
     /** Returns what can be confirmed. What is left out is retried without a position. */
     private List<Primary.Pending> take(
-            Primary primary, Exceptions.Row row, List<Primary.Pending> pending) {
+            Primary primary, LeftOutRows.Row row, List<Primary.Pending> pending) {
         node.pause(Duration.ZERO);
         if (row.key().isAccount()) {
             return new AccountTurn(node, primary, row)
@@ -138,15 +136,14 @@ public final class StandbyPass {
                                     row.key(),
                                     Optional.empty(),
                                     LeftOut.Cause.FAILED,
-                                    Exceptions.reason(failure),
+                                    LeftOutRows.reason(failure),
                                     row.complete()));
         }
         row.store(outcome);
         return pending;
     }
 
-    private Completeness advanced(
-            Completeness now, Primary.Changes changes, Exceptions exceptions) {
+    private Completeness advanced(Completeness now, Primary.Changes changes, LeftOutRows leftOut) {
         boolean isComplete = before.isCompared() && changes.isWhole();
         Optional<String> demotion =
                 changes.state()
@@ -160,7 +157,7 @@ public final class StandbyPass {
                             isComplete ? Optional.of(begun) : all.get(part).time(),
                             nextAccepted(accepted(part), changes.passes().get(part)),
                             demotion,
-                            exceptions.count(part)));
+                            leftOut.count(part)));
         }
         return new Completeness(now.epoch(), all, now.cursors(), Optional.empty());
     }

@@ -16,21 +16,36 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The rows of the registry that a site keeps about itself and the other one. None is shipped. */
+/**
+ * The rows of the registry that a site keeps about itself and the other one. None is shipped. Each
+ * call reads the store, and each update is atomic. Thread-safe.
+ *
+ * <ul>
+ *   <li>Either site has its {@link Site} and the key of its port.
+ *   <li>A primary has the latest {@link StandbyReport}.
+ *   <li>A standby has the link to its primary, its {@link Completeness}, and what is {@link
+ *       LeftOut}.
+ *   <li>After a forced promotion, the new primary has a {@link LogEnd} for each account that was
+ *       used, and the former primary one for each account that was rescued.
+ * </ul>
+ */
 public record SiteRows(Registry registry, StoredSecrets secrets) {
     private static final String SECTION = "site";
     private static final String PASSES = "site-passes";
 
     /**
-     * What a primary knows of its standby.
+     * What a primary knows of its standby, from the latest confirmation. Its fields are stored.
      *
      * @param passes for each part, the value of its last confirmed pass
-     * @param complete by the primary's clock
+     * @param time when the confirmation arrived
+     * @param complete the standby's time of completeness, by the primary's clock
+     * @param leftOut how many accounts and records the standby leaves out
      */
-    public record Heard(
+    public record StandbyReport(
             List<String> passes, Instant time, Optional<Instant> complete, long leftOut) {
-        public static final Heard NEVER =
-                new Heard(
+        /** Of a standby that has confirmed no pass yet. */
+        public static final StandbyReport NONE =
+                new StandbyReport(
                         Collections.nCopies(SiteLimits.PARTS, "none"),
                         Instant.EPOCH,
                         Optional.empty(),
@@ -38,16 +53,19 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     /**
-     * The end of an account's log when it was first used in a term, or rescued. Negative if it had
-     * none.
+     * The end of an account's log when it was first used in a term, or rescued. Its fields are
+     * stored.
+     *
+     * @param seq of the last entry; negative if the log has not come from the former primary
      */
-    public record Mark(int term, long seq) {}
+    public record LogEnd(int term, long seq) {}
 
+    /** Only {@link KnownSite} reads and writes it. */
     Table<Site> sites() {
         return new Table<>(registry, SECTION, Site.class);
     }
 
-    /** The first caller's key is that of all nodes. */
+    /** The key of the site's port, which all its nodes share. The first caller creates it. */
     public SiteNetwork.PortKey portKey(SiteNetwork network) {
         return new Table<>(registry, SECTION, SiteNetwork.PortKey.class, secrets, _ -> true)
                 .update("key", row -> row.or(() -> Optional.of(network.newKey())))
@@ -58,51 +76,58 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
         return new Table<>(registry, SECTION, SiteNetwork.Link.class, secrets, _ -> true);
     }
 
+    /** How this site calls the one that it follows, or has followed. */
     public Optional<SiteNetwork.Link> link() {
         return links().find("link");
     }
 
+    /** Replaces or deletes the link, even if its row is damaged. */
     public void setLink(Optional<SiteNetwork.Link> link) {
         var _ = links().deleteIfDamaged("link");
         var _ = links().update("link", _ -> link);
     }
 
-    private Table<Heard> ofPrimary() {
-        return new Table<>(registry, PASSES, Heard.class);
+    private Table<StandbyReport> reports() {
+        return new Table<>(registry, PASSES, StandbyReport.class);
     }
 
-    private Table<Completeness> ofStandby() {
+    private Table<Completeness> progress() {
         return new Table<>(registry, PASSES, Completeness.class);
     }
 
-    public Heard heard() {
-        return ofPrimary().find("heard").orElse(Heard.NEVER);
+    public StandbyReport standbyReport() {
+        return reports().find("heard").orElse(StandbyReport.NONE);
     }
 
-    public Heard hear(UnaryOperator<Heard> change) {
-        return ofPrimary()
-                .update("heard", row -> Optional.of(change.apply(row.orElse(Heard.NEVER))))
+    /** Returns the stored report. The function is called again if another update came first. */
+    public StandbyReport updateStandbyReport(UnaryOperator<StandbyReport> change) {
+        return reports()
+                .update("heard", row -> Optional.of(change.apply(row.orElse(StandbyReport.NONE))))
                 .orElseThrow();
     }
 
     public Completeness completeness() {
-        return ofStandby().find("completeness").orElse(Completeness.NONE);
+        return progress().find("completeness").orElse(Completeness.NONE);
     }
 
+    /**
+     * Changes the completeness, and returns what is stored. The function is called again if another
+     * update came first.
+     */
     public Completeness advance(UnaryOperator<Completeness> change) {
-        return ofStandby()
+        return progress()
                 .update(
                         "completeness",
                         row -> Optional.of(change.apply(row.orElse(Completeness.NONE))))
                 .orElseThrow();
     }
 
-    private Table<LeftOut> exceptions(int part) {
+    private Table<LeftOut> leftOutRows(int part) {
         return new Table<>(registry, "site-left-out/" + part, LeftOut.class);
     }
 
     public List<LeftOut> leftOutOf(int part) {
-        return exceptions(part).stream().map(Map.Entry::getValue).toList();
+        return leftOutRows(part).stream().map(Map.Entry::getValue).toList();
     }
 
     public Stream<LeftOut> allLeftOut() {
@@ -110,31 +135,41 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     public Optional<LeftOut> leftOut(RecordKey key) {
-        return exceptions(key.part()).find(key.id().toString());
+        return leftOutRows(key.part()).find(key.id().toString());
     }
 
-    public Optional<LeftOut> leaveOut(RecordKey key, UnaryOperator<Optional<LeftOut>> change) {
-        return exceptions(key.part()).update(key.id().toString(), change);
+    /**
+     * Adds, replaces or deletes the row of an account or a record, and returns the stored row. The
+     * function is called again if another update came first.
+     */
+    public Optional<LeftOut> updateLeftOut(RecordKey key, UnaryOperator<Optional<LeftOut>> change) {
+        return leftOutRows(key.part()).update(key.id().toString(), change);
     }
 
-    Table<Mark> firstUses(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("site-used-", account), Mark.class);
+    /** Only {@link SkippedNumbers} writes it. */
+    Table<LogEnd> firstUses(AccountId account) {
+        return new Table<>(registry, Table.sectionOf("site-used-", account), LogEnd.class);
     }
 
-    public Optional<Mark> firstUse(AccountId account, int term) {
-        return firstUses(account).find(account.toString()).filter(it -> it.term == term);
+    /**
+     * Where the log ended when the account was first used in this term; absent if that is not
+     * recorded.
+     */
+    public Optional<LogEnd> firstUse(AccountId account, int term) {
+        return firstUses(account).find(account.toString()).filter(end -> end.term == term);
     }
 
-    private Table<Mark> rescues(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("site-rescued-", account), Mark.class);
+    private Table<LogEnd> rescues(AccountId account) {
+        return new Table<>(registry, Table.sectionOf("site-rescued-", account), LogEnd.class);
     }
 
     /** Whether the other site has rescued the log that ends here. */
-    public boolean isRescued(AccountId account, Mark end) {
+    public boolean isRescued(AccountId account, LogEnd end) {
         return rescues(account).find(account.toString()).equals(Optional.of(end));
     }
 
-    public void setRescued(AccountId account, Optional<Mark> end) {
+    /** Records the end up to which a log was rescued, or forgets it. */
+    public void setRescued(AccountId account, Optional<LogEnd> end) {
         var _ = rescues(account).update(account.toString(), _ -> end);
     }
 }

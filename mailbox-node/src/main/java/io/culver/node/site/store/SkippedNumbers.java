@@ -95,7 +95,7 @@ public final class SkippedNumbers {
                 rows.firstUses(account)
                         .update(
                                 account.toString(),
-                                _ -> Optional.of(new SiteRows.Mark(site.known().term(), -1)));
+                                _ -> Optional.of(new SiteRows.LogEnd(site.known().term(), -1)));
     }
 
     private boolean skip(AccountId account, Site now) {
@@ -105,7 +105,7 @@ public final class SkippedNumbers {
                 return true;
             }
             Head head = found.get();
-            Optional<SiteRows.Mark> known = rows.firstUse(account, now.term());
+            Optional<SiteRows.LogEnd> known = rows.firstUse(account, now.term());
             if (known.isEmpty() && !site.current().skipsNumbers()) {
                 return true; // it was added after the end
             }
@@ -124,7 +124,7 @@ public final class SkippedNumbers {
                 MailError.UNAVAILABLE, "The account is being prepared after a promotion");
     }
 
-    private SiteRows.Mark mark(AccountId account, int term, Head head) {
+    private SiteRows.LogEnd mark(AccountId account, int term, Head head) {
         return rows.firstUses(account)
                 .update(
                         account.toString(),
@@ -132,7 +132,7 @@ public final class SkippedNumbers {
                                 row.filter(it -> it.term() == term)
                                         .or(() ->
                                                 Optional.of(
-                                                        new SiteRows.Mark(
+                                                        new SiteRows.LogEnd(
                                                                 term, head.seq().value()))))
                 .orElseThrow();
     }

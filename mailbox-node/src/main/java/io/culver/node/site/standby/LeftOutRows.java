@@ -25,9 +25,12 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What some parts leave out, during one pass. Thread-safe. */
-final class Exceptions {
-    private static final Logger log = LoggerFactory.getLogger(Exceptions.class);
+/**
+ * The accounts and records that are {@link LeftOut} in the parts of one pass. It reads their rows
+ * when the pass begins, and stores each change at once. Thread-safe.
+ */
+final class LeftOutRows {
+    private static final Logger log = LoggerFactory.getLogger(LeftOutRows.class);
     private static final int REASON_LENGTH = 300;
 
     private final SiteRows rows;
@@ -36,26 +39,30 @@ final class Exceptions {
     private final Map<RecordKey, LeftOut> known = new ConcurrentHashMap<>();
     private final AtomicIntegerArray counts = new AtomicIntegerArray(SiteLimits.PARTS);
 
-    Exceptions(SiteStore here, Completeness before, Set<Integer> parts) {
+    LeftOutRows(SiteStore here, Completeness before, Set<Integer> parts) {
         rows = here.rows();
         site = here.site();
         this.before = before;
         for (int part : parts) {
             List<LeftOut> found = rows.leftOutOf(part);
-            found.forEach(it -> known.put(it.key(), it));
+            found.forEach(row -> known.put(row.key(), row));
             counts.set(part, found.size());
         }
     }
 
-    /** Those that only need time, and a few of the others. */
+    /**
+     * The few that this pass tries again: first those that only need time, then others at random.
+     */
     List<RecordKey> retried(RandomGenerator random) {
         List<LeftOut> all = new ArrayList<>(known.values());
         Collections.shuffle(all, random);
-        all.sort(
-                Comparator.comparing(it ->
-                        it.cause() != LeftOut.Cause.UNFINISHED
-                                && it.cause() != LeftOut.Cause.DISCARDED));
+        all.sort(Comparator.comparing(LeftOutRows::isTrouble));
         return all.stream().limit(SiteLimits.AT_ONCE / 2).map(LeftOut::key).toList();
+    }
+
+    /** False for a copy that only needs time. */
+    private static boolean isTrouble(LeftOut row) {
+        return row.cause() != LeftOut.Cause.UNFINISHED && row.cause() != LeftOut.Cause.DISCARDED;
     }
 
     /** Ends a pass that a pause or a promotion has overtaken. */
@@ -89,7 +96,7 @@ final class Exceptions {
         return new Row(key);
     }
 
-    /** The exception for one account or record. */
+    /** The row of one account or record. It is stored only while that is left out. */
     final class Row {
         private final RecordKey key;
 
@@ -105,6 +112,7 @@ final class Exceptions {
             return Optional.ofNullable(known.get(key));
         }
 
+        /** Its own time of completeness if it is left out, or else that of its part. */
         Optional<Instant> complete() {
             return stored().map(LeftOut::complete).orElse(before.parts().get(key.part()).time());
         }
@@ -115,8 +123,8 @@ final class Exceptions {
         }
 
         /**
-         * Keeps what an operator has stored meanwhile. Fails if the part has too many exceptions,
-         * and its time must stand still.
+         * Replaces or deletes the row, but keeps what an operator has stored meanwhile. Fails if
+         * the part leaves out too much, so that its time of completeness does not advance.
          */
         void store(Optional<LeftOut> next) {
             Optional<LeftOut> seen = stored();
@@ -127,29 +135,33 @@ final class Exceptions {
             if (seen.isEmpty() && count(key.part()) >= SiteLimits.LEFT_OUT) {
                 throw new LinkFailure("Too many accounts are left out");
             }
-            Optional<LeftOut> now =
-                    rows.leaveOut(
-                            key,
-                            row ->
-                                    row.equals(seen)
-                                            ? next
-                                            : row.filter(it ->
-                                                            next.isEmpty()
-                                                                    || it.cause()
-                                                                            == LeftOut.Cause
-                                                                                    .DISCARDED)
-                                                    .or(() -> next));
-            now.ifPresentOrElse(it -> known.put(key, it), () -> known.remove(key));
+            Optional<LeftOut> now = rows.updateLeftOut(key, current -> merged(seen, current, next));
+            now.ifPresentOrElse(row -> known.put(key, row), () -> known.remove(key));
             counts.addAndGet(key.part(), (now.isPresent() ? 1 : 0) - (seen.isPresent() ? 1 : 0));
-            next.filter(it ->
-                            it.cause() != LeftOut.Cause.UNFINISHED
-                                    && it.cause() != LeftOut.Cause.DISCARDED
-                                    && !seen.map(LeftOut::cause).equals(Optional.of(it.cause())))
-                    .ifPresent(it ->
-                            log.atWarn()
-                                    .addKeyValue("name", it.name())
-                                    .addKeyValue("reason", it.reason())
-                                    .log("Standby leaves out an account or a record"));
+            next.ifPresent(row -> warnOfNewTrouble(seen, row));
+        }
+    }
+
+    /**
+     * The row to store. If another writer has changed it since it was seen, this pass neither
+     * deletes it, nor replaces the decision to discard the account.
+     */
+    private static Optional<LeftOut> merged(
+            Optional<LeftOut> seen, Optional<LeftOut> current, Optional<LeftOut> next) {
+        if (current.equals(seen) || current.isEmpty()) {
+            return next;
+        }
+        boolean isDiscarded = current.get().cause() == LeftOut.Cause.DISCARDED;
+        return next.isEmpty() || isDiscarded ? current : next;
+    }
+
+    private static void warnOfNewTrouble(Optional<LeftOut> seen, LeftOut next) {
+        boolean hasSameCause = seen.isPresent() && seen.get().cause() == next.cause();
+        if (isTrouble(next) && !hasSameCause) {
+            log.atWarn()
+                    .addKeyValue("name", next.name())
+                    .addKeyValue("reason", next.reason())
+                    .log("Standby leaves out an account or a record");
         }
     }
 }
