@@ -37,15 +37,7 @@ public record PrimaryCommands(
         requireRoom(here.site().current(), name);
         here.plain().positions().markAsSite();
         here.names().beginRecording();
-        Site site =
-                here.site()
-                        .update(it -> {
-                            requireRoom(it, name);
-                            return it.withStandby(Optional.of(standby))
-                                    .in(
-                                            Optional.of(it.installation().orElse(installation)),
-                                            it.term());
-                        });
+        Site site = here.site().update(stored -> withStandby(stored, standby, installation));
         here.site().awaitNotice(pause);
         var _ = here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
         return new Invitation(
@@ -54,11 +46,18 @@ public record PrimaryCommands(
                 secret);
     }
 
+    /** A site that has had a standby before keeps its installation. */
+    private static Site withStandby(Site site, Site.Standby standby, String newInstallation) {
+        requireRoom(site, standby.name());
+        String installation = site.installation().orElse(newInstallation);
+        return site.withStandby(Optional.of(standby)).in(Optional.of(installation), site.term());
+    }
+
     private static void requireRoom(Site site, String name) {
         Optional<Site.Standby> other =
                 site.require("only a primary can have a standby", SiteRole.PRIMARY)
                         .standby()
-                        .filter(it -> !it.name().equals(name));
+                        .filter(standby -> !standby.name().equals(name));
         if (other.isPresent()) {
             throw new MailException(
                     MailError.LIMIT,
@@ -67,22 +66,17 @@ public record PrimaryCommands(
     }
 
     public void remove(String name) {
-        var _ =
-                here.site()
-                        .update(it -> {
-                            if (it.require(
-                                            "only a primary can remove its standby",
-                                            SiteRole.PRIMARY)
-                                    .standby()
-                                    .filter(standby -> standby.name().equals(name))
-                                    .isEmpty()) {
-                                throw new MailException(
-                                        MailError.NO_SUCH_TARGET,
-                                        "No standby has the name " + name);
-                            }
-                            return it.withStandby(Optional.empty());
-                        });
+        var _ = here.site().update(site -> withoutStandby(site, name));
         here.site().awaitNotice(pause);
+    }
+
+    private static Site withoutStandby(Site site, String name) {
+        Optional<Site.Standby> standby =
+                site.require("only a primary can remove its standby", SiteRole.PRIMARY).standby();
+        if (standby.isEmpty() || !standby.get().name().equals(name)) {
+            throw new MailException(MailError.NO_SUCH_TARGET, "No standby has the name " + name);
+        }
+        return site.withStandby(Optional.empty());
     }
 
     /**
@@ -95,29 +89,28 @@ public record PrimaryCommands(
             requireFollowed();
             requireIdle.run();
         }
-        Optional<String> wanted = Optional.of(Long.toHexString(node.random().nextLong()));
-        Site begun =
-                here.site()
-                        .update(it ->
-                                it.serves()
-                                        ? it.with(SiteRole.DEMOTING, wanted)
-                                        : it.require(
-                                                "only a primary can be demoted",
-                                                SiteRole.DEMOTING,
-                                                SiteRole.DEMOTED));
+        String demotion = Long.toHexString(node.random().nextLong());
+        Site begun = here.site().update(site -> demoting(site, demotion));
         if (begun.role() == SiteRole.DEMOTED) {
             return;
         }
         settle();
-        var _ =
-                here.site()
-                        .update(it -> {
-                            if (!it.demotion().equals(begun.demotion())) {
-                                throw new MailException(
-                                        MailError.CANNOT, "The demotion was cancelled");
-                            }
-                            return it.role() == SiteRole.DEMOTING ? it.with(SiteRole.DEMOTED) : it;
-                        });
+        var _ = here.site().update(site -> demoted(site, begun.demotion()));
+    }
+
+    /** A repeated command continues the demotion that has begun. */
+    private static Site demoting(Site site, String newDemotion) {
+        if (site.serves()) {
+            return site.with(SiteRole.DEMOTING, Optional.of(newDemotion));
+        }
+        return site.require("only a primary can be demoted", SiteRole.DEMOTING, SiteRole.DEMOTED);
+    }
+
+    private static Site demoted(Site site, Optional<String> demotion) {
+        if (!site.demotion().equals(demotion)) {
+            throw new MailException(MailError.CANNOT, "The demotion was cancelled");
+        }
+        return site.role() == SiteRole.DEMOTING ? site.with(SiteRole.DEMOTED) : site;
     }
 
     /** Returns once no log can change, at a site that has stopped serving. */
@@ -127,7 +120,8 @@ public record PrimaryCommands(
                 Renewals.owners(
                         here.plain(), node.threads().calls(), node.clock(), node.random())) {
             Together.forEach(
-                    here.changes().list(_ -> true, Integer.MAX_VALUE), it -> fence(it, owners));
+                    here.changes().list(_ -> true, Integer.MAX_VALUE),
+                    account -> fence(account, owners));
         }
     }
 
@@ -139,7 +133,7 @@ public record PrimaryCommands(
                         here.plain()
                                 .accountLog()
                                 .head(account)
-                                .filter(it -> it.isOpen() && !it.seq().isAfter(base)))
+                                .filter(head -> head.isOpen() && !head.seq().isAfter(base)))
                 .ifPresent(owners.shipped(account)::fence);
     }
 
@@ -150,7 +144,7 @@ public record PrimaryCommands(
         }
         SiteRows.StandbyReport report = here.rows().standbyReport();
         if (report.complete()
-                .filter(it -> it.plus(SiteLimits.SWITCH_LAG).isAfter(node.clock().instant()))
+                .filter(time -> time.plus(SiteLimits.SWITCH_LAG).isAfter(node.clock().instant()))
                 .isEmpty()) {
             throw new MailException(
                     MailError.CANNOT,
@@ -165,15 +159,13 @@ public record PrimaryCommands(
     }
 
     public void cancelDemotion() {
-        var _ =
-                here.site()
-                        .update(it ->
-                                it.require(
-                                                "a demotion can be cancelled only until the standby is promoted",
-                                                SiteRole.PRIMARY,
-                                                SiteRole.DEMOTING,
-                                                SiteRole.DEMOTED)
-                                        .with(SiteRole.PRIMARY, Optional.empty()));
+        var _ = here.site().update(PrimaryCommands::withoutDemotion);
+    }
+
+    private static Site withoutDemotion(Site site) {
+        String rule = "a demotion can be cancelled only until the standby is promoted";
+        return site.require(rule, SiteRole.PRIMARY, SiteRole.DEMOTING, SiteRole.DEMOTED)
+                .with(SiteRole.PRIMARY, Optional.empty());
     }
 
     /**

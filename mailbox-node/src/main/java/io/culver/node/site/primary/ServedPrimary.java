@@ -63,10 +63,18 @@ public record ServedPrimary(
     private boolean isStandbyOf(Site site) {
         return site.standby()
                 .flatMap(Site.Standby::token)
-                .filter(it -> Secret.of(it).equals(Secret.of(Invitation.hash(token))))
+                .filter(hash -> isHashOf(token, hash))
                 .isPresent();
     }
 
+    private static boolean isHashOf(String secret, String hash) {
+        return Secret.of(hash).equals(Secret.of(Invitation.hash(secret)));
+    }
+
+    /**
+     * Fails with a {@link LinkFailure} unless the caller is this site's standby, and the store is
+     * no copy.
+     */
     private Site checked(Site site) {
         if (!isStandbyOf(site)) {
             throw new LinkFailure(
@@ -76,6 +84,9 @@ public record ServedPrimary(
         return site;
     }
 
+    /**
+     * Reads the role before it refuses, as the standby may just have joined through another node.
+     */
     private Site checked() {
         Site recent = here().site().recent();
         return checked(isStandbyOf(recent) ? recent : here().site().current());
@@ -111,14 +122,13 @@ public record ServedPrimary(
     }
 
     private Site joined(Site site, String secret) {
-        Site.Standby invited =
-                site.standby()
-                        .filter(it ->
-                                Secret.of(it.invitation())
-                                        .equals(Secret.of(Invitation.hash(secret))))
-                        .orElseThrow(() ->
-                                new LinkFailure(
-                                        "The invitation was revoked or replaced: run 'culver site add' at the primary again"));
+        Optional<Site.Standby> matching =
+                site.standby().filter(standby -> isHashOf(secret, standby.invitation()));
+        if (matching.isEmpty()) {
+            throw new LinkFailure(
+                    "The invitation was revoked or replaced: run 'culver site add' at the primary again");
+        }
+        Site.Standby invited = matching.get();
         requireOriginal();
         if (invited.token().isPresent() && !isStandbyOf(site)) {
             throw new LinkFailure("The invitation was used by another standby");
@@ -180,26 +190,28 @@ public record ServedPrimary(
     public void confirm(Primary.Confirmation pass) {
         var _ = checked();
         Instant now = clock.instant();
-        List<String> stored =
+        List<String> passes =
                 here().rows()
-                        .updateStandbyReport(report -> {
-                            List<String> passes = new ArrayList<>(report.passes());
-                            pass.seen()
-                                    .forEach((part, seen) ->
-                                            passes.set(
-                                                    part,
-                                                    passes.get(part).equals(seen)
-                                                            ? pass.pass()
-                                                            : passes.get(part)));
-                            return new SiteRows.StandbyReport(
-                                    passes, now, pass.lag().map(now::minus), pass.leftOut());
-                        })
+                        .updateStandbyReport(before -> reportAfter(pass, before, now))
                         .passes();
-        Together.forEach(
+        List<Primary.Pending> accepted =
                 pass.stored().stream()
-                        .filter(it -> stored.get(it.key().part()).equals(pass.pass()))
-                        .toList(),
-                here().changes()::confirm);
+                        .filter(change -> passes.get(change.key().part()).equals(pass.pass()))
+                        .toList();
+        Together.forEach(accepted, here().changes()::confirm);
+    }
+
+    /** A part keeps its value if another pass has confirmed it since this one began. */
+    private static SiteRows.StandbyReport reportAfter(
+            Primary.Confirmation pass, SiteRows.StandbyReport before, Instant now) {
+        List<String> passes = new ArrayList<>(before.passes());
+        pass.seen()
+                .forEach((part, seen) -> {
+                    if (passes.get(part).equals(seen)) {
+                        passes.set(part, pass.pass());
+                    }
+                });
+        return new SiteRows.StandbyReport(passes, now, pass.lag().map(now::minus), pass.leftOut());
     }
 
     /**
@@ -228,16 +240,18 @@ public record ServedPrimary(
                 page.map(it -> fitting(it.entries())).orElse(List.of()),
                 record,
                 isDeleted ? Unsent.NOTHING : records.unsent(account),
-                site.role().isFenced()
-                        && head.filter(it ->
-                                        here().rows()
-                                                .isRescued(
-                                                        account,
-                                                        new SiteRows.LogEnd(
-                                                                site.term(), it.seq().value())))
-                                .isPresent());
+                head.isPresent() && isRescued(site, account, head.get()));
     }
 
+    private boolean isRescued(Site site, AccountId account, Head head) {
+        return site.role().isFenced() && here().rows().isRescued(account, endOf(head, site.term()));
+    }
+
+    private static SiteRows.LogEnd endOf(Head head, int term) {
+        return new SiteRows.LogEnd(term, head.seq().value());
+    }
+
+    /** The first entries, up to the one that fills a response. */
     private static List<Octets> fitting(List<Octets> entries) {
         int count = 0;
         for (long octets = 0;
@@ -299,6 +313,7 @@ public record ServedPrimary(
                 : !own.equals(other);
     }
 
+    /** Lists it as changed. Returns false if it was listed before. */
     private boolean list(Primary.Summary differing) {
         boolean wasListed = here().changes().has(differing.key());
         here().changes().add(differing.key());
@@ -308,13 +323,8 @@ public record ServedPrimary(
     @Override
     public void markRescued(AccountId account) {
         int term = requireFenced(checked(here().site().current())).term();
-        here().rows()
-                .setRescued(
-                        account,
-                        here().plain()
-                                .accountLog()
-                                .head(account)
-                                .map(it -> new SiteRows.LogEnd(term, it.seq().value())));
+        Optional<Head> head = here().plain().accountLog().head(account);
+        here().rows().setRescued(account, head.map(last -> endOf(last, term)));
     }
 
     @Override

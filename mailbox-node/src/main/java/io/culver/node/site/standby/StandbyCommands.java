@@ -72,21 +72,20 @@ public record StandbyCommands(StandbyNode node) {
     }
 
     private void forgetProgress(boolean keepsTime) {
-        var _ =
-                node.rows()
-                        .advance(it ->
-                                keepsTime
-                                        ? it.doubted()
-                                        : new Completeness(
-                                                it.epoch() + 1,
-                                                Completeness.NONE.parts(),
-                                                Completeness.NONE.cursors(),
-                                                Optional.empty()));
-        if (!keepsTime) {
-            node.rows()
-                    .allLeftOut()
-                    .forEach(it -> node.rows().updateLeftOut(it.key(), _ -> Optional.empty()));
+        if (keepsTime) {
+            var _ = node.rows().advance(Completeness::doubted);
+            return;
         }
+        var _ = node.rows().advance(StandbyCommands::restarted);
+        node.rows()
+                .allLeftOut()
+                .forEach(row -> node.rows().updateLeftOut(row.key(), _ -> Optional.empty()));
+    }
+
+    /** The new epoch keeps a pass that still runs from storing its time. */
+    private static Completeness restarted(Completeness before) {
+        Completeness none = Completeness.NONE;
+        return new Completeness(before.epoch() + 1, none.parts(), none.cursors(), Optional.empty());
     }
 
     private void requireMayFollow(Site site, Invitation invitation) {
@@ -212,13 +211,13 @@ public record StandbyCommands(StandbyNode node) {
                         node.now(),
                         node.rows().completeness().time().filter(_ -> before.role().isStandby()),
                         renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
-        return site().update(it ->
-                Site.ALONE
-                        .in(
-                                it.require("its role has just changed", before.role())
-                                        .installation(),
-                                it.term() + 1)
-                        .with(promotion));
+        return site().update(site -> inNextTerm(site, before.role()).with(promotion));
+    }
+
+    /** A primary without a standby, of the same installation. */
+    private static Site inNextTerm(Site site, SiteRole expected) {
+        var _ = site.require("its role has just changed", expected);
+        return Site.ALONE.in(site.installation(), site.term() + 1);
     }
 
     private boolean primaryAnswers() {
@@ -233,42 +232,37 @@ public record StandbyCommands(StandbyNode node) {
     public List<LeftOut> toDiscard(Optional<LoginName> only) {
         var _ = requireStandby(site().current());
         List<LeftOut> named =
-                node.rows()
-                        .allLeftOut()
-                        .filter(it ->
-                                it.key().isAccount()
-                                        && (only.isPresent()
-                                                ? it.account().equals(only)
-                                                : it.cause() == LeftOut.Cause.FORKED
-                                                        || it.cause() == LeftOut.Cause.REFUSED))
-                        .toList();
-        return only.isEmpty() || !named.isEmpty()
-                ? named
-                : List.of(
-                        LeftOut.of(
-                                RecordKey.of(node.core().users().find(only.get())),
-                                only,
-                                LeftOut.Cause.DISCARDED,
-                                "",
-                                Optional.empty()));
+                node.rows().allLeftOut().filter(row -> isToDiscard(row, only)).toList();
+        if (only.isEmpty() || !named.isEmpty()) {
+            return named;
+        }
+        // An operator may also name an account that is not left out.
+        RecordKey key = RecordKey.of(node.core().users().find(only.get()));
+        return List.of(LeftOut.of(key, only, LeftOut.Cause.DISCARDED, "", Optional.empty()));
+    }
+
+    private static boolean isToDiscard(LeftOut row, Optional<LoginName> only) {
+        if (!row.key().isAccount()) {
+            return false;
+        }
+        if (only.isPresent()) {
+            return row.account().equals(only);
+        }
+        return row.cause() == LeftOut.Cause.FORKED || row.cause() == LeftOut.Cause.REFUSED;
     }
 
     /**
      * The next pass deletes the standby's copy of an account with its history, and copies it anew.
      */
     public void discard(LeftOut account) {
-        var _ =
-                node.rows()
-                        .updateLeftOut(
-                                account.key(),
-                                _ ->
-                                        Optional.of(
-                                                LeftOut.of(
-                                                        account.key(),
-                                                        account.account(),
-                                                        LeftOut.Cause.DISCARDED,
-                                                        "It is copied anew",
-                                                        Optional.empty())));
+        LeftOut discarded =
+                LeftOut.of(
+                        account.key(),
+                        account.account(),
+                        LeftOut.Cause.DISCARDED,
+                        "It is copied anew",
+                        Optional.empty());
+        var _ = node.rows().updateLeftOut(account.key(), _ -> Optional.of(discarded));
     }
 
     /**

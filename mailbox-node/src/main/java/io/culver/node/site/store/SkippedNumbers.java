@@ -19,6 +19,7 @@ import io.culver.node.site.link.RecordKey;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -109,7 +110,7 @@ public final class SkippedNumbers {
             if (known.isEmpty() && !site.current().skipsNumbers()) {
                 return true; // it was added after the end
             }
-            long end = known.orElseGet(() -> mark(account, now.term(), head)).seq();
+            long end = known.orElseGet(() -> recordFirstUse(account, now.term(), head)).seq();
             if (end < 0 || head.seq().value() >= end + LifeLimits.NUMBERS) {
                 return true;
             }
@@ -124,47 +125,45 @@ public final class SkippedNumbers {
                 MailError.UNAVAILABLE, "The account is being prepared after a promotion");
     }
 
-    private SiteRows.LogEnd mark(AccountId account, int term, Head head) {
+    /** Returns the stored end, which is that of another node if it came first in this term. */
+    private SiteRows.LogEnd recordFirstUse(AccountId account, int term, Head head) {
+        var end = Optional.of(new SiteRows.LogEnd(term, head.seq().value()));
         return rows.firstUses(account)
                 .update(
                         account.toString(),
-                        row ->
-                                row.filter(it -> it.term() == term)
-                                        .or(() ->
-                                                Optional.of(
-                                                        new SiteRows.LogEnd(
-                                                                term, head.seq().value()))))
+                        row -> row.filter(stored -> stored.term() == term).or(() -> end))
                 .orElseThrow();
     }
 
+    /**
+     * Whether the former primary may have begun a life of the account that this site does not know.
+     */
+    private boolean mayLackALife(AccountId account, Site.Promotion promotion) {
+        return promotion.complete().isEmpty()
+                || rows.leftOut(RecordKey.of(account))
+                        .filter(SkippedNumbers::wasNotFollowed)
+                        .isPresent();
+    }
+
+    private static boolean wasNotFollowed(LeftOut account) {
+        return account.complete().isEmpty()
+                || account.cause() == LeftOut.Cause.FORKED
+                || account.cause() == LeftOut.Cause.REFUSED;
+    }
+
     private boolean beginLife(AccountId account, Head head, Site.Promotion promotion) {
-        boolean mayLackALife =
-                promotion.complete().isEmpty()
-                        || rows.leftOut(RecordKey.of(account))
-                                .filter(it ->
-                                        it.complete().isEmpty()
-                                                || it.cause() == LeftOut.Cause.FORKED
-                                                || it.cause() == LeftOut.Cause.REFUSED)
-                                .isPresent();
+        boolean mayLackALife = mayLackALife(account, promotion);
+        boolean renews = promotion.numbers() == Site.Numbers.RENEWING;
         Function<AccountState, Change.LifeBegun> numbers =
-                it ->
-                        NewLife.afterPromotion(
-                                it,
-                                promotion.numbers() == Site.Numbers.RENEWING,
-                                mayLackALife,
-                                clock.instant());
+                state -> NewLife.afterPromotion(state, renews, mayLackALife, clock.instant());
         AccountOwners plain = owners.get();
         var uidls = new AccountUidls(store.uidls(), plain);
+        Consumer<AccountState> keepUidls = state -> uidls.keepAcrossRenewal(account, state);
         room.acquireUninterruptibly();
         try {
             return CallOrigin.during(
                             Origin.UNKNOWN,
-                            () ->
-                                    plain.wholeState(account)
-                                            .beginLife(
-                                                    head,
-                                                    numbers,
-                                                    it -> uidls.keepAcrossRenewal(account, it)))
+                            () -> plain.wholeState(account).beginLife(head, numbers, keepUidls))
                     .isPresent();
         } catch (MailException failure) {
             if (failure.error() != MailError.CORRUPTION || !head.isOpen()) {
