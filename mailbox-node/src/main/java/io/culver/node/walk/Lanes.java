@@ -21,21 +21,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The jobs of one walk. They run concurrently, but are reported in their order. Each node's jobs
- * also begin in order, so none waits for a later one. For one thread.
+ * Runs the job of one walk on many accounts at once, and reports the results in the order in which
+ * the accounts were added. For one thread, on which it also calls the listener.
+ *
+ * <p>Each node that runs jobs has a lane: a pool of {@link AccountJob#atOnce} threads. A lane
+ * begins its visits in order, so no visit waits for a later one. The first failure cancels all
+ * later visits, and is thrown once the earlier ones are reported.
  */
 final class Lanes implements AutoCloseable {
     private final NodeJobs jobs;
     private final AccountJob job;
     private final String argument;
     private final WalkListener listener;
-    private final Map<Optional<String>, ExecutorService> byNode = new HashMap<>();
+
+    /** By the node that runs the job; the key of this node is empty. */
+    private final Map<Optional<String>, ExecutorService> lanes = new HashMap<>();
+
     private final Deque<Visit> unreported = new ArrayDeque<>();
 
-    /** Visits with a higher number must end. */
+    /** Visits with a higher number are cancelled. */
     private final AtomicLong lastWanted = new AtomicLong(Long.MAX_VALUE);
 
-    private long begun;
+    private long added;
 
     Lanes(NodeJobs jobs, AccountJob job, String argument, WalkListener listener) {
         this.jobs = jobs;
@@ -44,18 +51,22 @@ final class Lanes implements AutoCloseable {
         this.listener = listener;
     }
 
+    /**
+     * Queues the job for an account. If the walk is far ahead, waits for the oldest visit and
+     * reports it.
+     */
     void add(DirectoryOrder.Listed account) {
-        var visit = new Visit(++begun, account);
+        var visit = new Visit(++added, account);
         unreported.add(visit);
-        byNode.computeIfAbsent(
-                        jobs.otherNode(job, account.account()),
-                        _ ->
-                                Executors.newFixedThreadPool(
-                                        job.atOnce(), Thread.ofVirtual().factory()))
-                .execute(visit);
+        Optional<String> node = jobs.otherNode(job, account.account());
+        lanes.computeIfAbsent(node, _ -> newLane()).execute(visit);
         if (unreported.size() > WalkLimits.AHEAD) {
             unreported.remove().report();
         }
+    }
+
+    private ExecutorService newLane() {
+        return Executors.newFixedThreadPool(job.atOnce(), Thread.ofVirtual().factory());
     }
 
     /** Waits for all jobs. Fails as the first one that has failed. */
@@ -69,18 +80,29 @@ final class Lanes implements AutoCloseable {
     @Override
     public void close() {
         lastWanted.set(0);
-        byNode.values().forEach(ExecutorService::close);
+        lanes.values().forEach(ExecutorService::close);
     }
 
+    /**
+     * The job on one account. A thread of its lane calls {@link #run}, and the walk's thread calls
+     * {@link #report}.
+     */
     private final class Visit implements Runnable {
         private final long number;
         private final DirectoryOrder.Listed account;
 
-        /** An empty report is the end. */
-        private final BlockingQueue<Optional<News>> reports = new LinkedBlockingQueue<>();
+        /**
+         * The news with a note that are not reported yet. An empty element marks the end of the
+         * job.
+         */
+        private final BlockingQueue<Optional<News>> notes = new LinkedBlockingQueue<>();
 
-        private final Semaphore room = new Semaphore(WalkLimits.WAITING_NOTES);
+        /** Bounds the notes. The queue itself has no bound, so that the end can always be added. */
+        private final Semaphore roomForNotes = new Semaphore(WalkLimits.WAITING_NOTES);
+
+        /** The latest news with counts. Each replaces the one before, so they need no queue. */
         private volatile News totals = News.NONE;
+
         private volatile Optional<RuntimeException> failure = Optional.empty();
 
         Visit(long number, DirectoryOrder.Listed account) {
@@ -92,28 +114,22 @@ final class Lanes implements AutoCloseable {
         public void run() {
             try {
                 requireWanted();
-                jobs.run(
-                        job,
-                        new JobOrder(account.account(), Optional.of(account.login()), argument),
-                        this::take);
-            } catch (RuntimeException | Error e) {
-                failure =
-                        Optional.of(
-                                e instanceof RuntimeException it
-                                        ? it
-                                        : new IllegalStateException("a job failed", e));
-                if (!isDeleted()) {
-                    lastWanted.accumulateAndGet(number, Math::min);
-                }
+                var order = new JobOrder(account.account(), Optional.of(account.login()), argument);
+                jobs.run(job, order, this::receive);
+            } catch (RuntimeException e) {
+                fail(e);
+            } catch (Error e) {
+                fail(new IllegalStateException("a job failed", e));
             } finally {
-                reports.add(Optional.empty());
+                notes.add(Optional.empty());
             }
         }
 
-        private boolean isDeleted() {
-            return failure.filter(it ->
-                            it instanceof MailException e && e.error() == MailError.NO_SUCH_ACCOUNT)
-                    .isPresent();
+        private void fail(RuntimeException cause) {
+            failure = Optional.of(cause);
+            if (!meansDeleted(cause)) {
+                lastWanted.accumulateAndGet(number, Math::min);
+            }
         }
 
         private void requireWanted() {
@@ -122,45 +138,63 @@ final class Lanes implements AutoCloseable {
             }
         }
 
-        private void take(News news) {
+        private void receive(News news) {
             requireWanted();
             if (!news.counts().isEmpty()) {
                 totals = news;
             }
+            if (news.note().isPresent()) {
+                awaitRoomForNote();
+                notes.add(Optional.of(news));
+            }
+        }
+
+        private void awaitRoomForNote() {
             try {
-                while (news.note().isPresent()
-                        && !room.tryAcquire(WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+                while (!roomForNotes.tryAcquire(
+                        WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
                     requireWanted();
                 }
             } catch (InterruptedException _) {
                 throw interrupted();
             }
-            if (news.note().isPresent()) {
-                reports.add(Optional.of(news));
-            }
         }
 
+        /** Passes the news to the listener until the job has ended. Throws the job's failure. */
         void report() {
-            for (Optional<News> next = next(); next.isPresent(); next = next()) {
-                next.get().note().ifPresent(_ -> room.release());
-                listener.news(account.login(), next.get());
+            for (Optional<News> next = awaitNews(); next.isPresent(); next = awaitNews()) {
+                News news = next.get();
+                if (news.note().isPresent()) {
+                    roomForNotes.release();
+                }
+                listener.news(account.login(), news);
             }
             if (failure.isEmpty()) {
                 listener.ended(account.login(), totals, account.position());
-            } else if (!isDeleted()) {
+            } else if (!meansDeleted(failure.orElseThrow())) {
                 throw failure.orElseThrow();
             }
         }
 
-        private Optional<News> next() {
+        /**
+         * The next note; absent at the end of the job. If none arrives in time, returns the totals,
+         * so that the listener can show progress or end the walk.
+         */
+        private Optional<News> awaitNews() {
             try {
                 return Objects.requireNonNullElse(
-                        reports.poll(WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS),
+                        notes.poll(WalkLimits.WAIT.toMillis(), TimeUnit.MILLISECONDS),
                         Optional.of(totals));
             } catch (InterruptedException _) {
                 throw interrupted();
             }
         }
+    }
+
+    /** An account that was deleted after it was listed is skipped, and the walk continues. */
+    private static boolean meansDeleted(RuntimeException failure) {
+        return failure instanceof MailException refusal
+                && refusal.error() == MailError.NO_SUCH_ACCOUNT;
     }
 
     private static MailException interrupted() {
