@@ -23,26 +23,36 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
-/** Finds the states of accounts, counts their mailboxes, and compares them. Thread-safe. */
+/**
+ * Finds the {@link EmailView}s of accounts, counts their mailboxes, and compares two views.
+ * Thread-safe.
+ *
+ * <p>An {@link EmailState} names an entry of the account's log, with a hash of that entry and of a
+ * guest's rights. So nothing is stored for it: an earlier state is found in memory, or replayed
+ * from the log.
+ */
 public final class EmailViews {
-    /** The two states of a difference, and the last id that was returned. */
-    private static final Pattern BEGUN = Pattern.compile("([^.]+)\\.([^.]+)\\.([0-9a-f]{16})");
+    /**
+     * The state that a client gets within a difference of several pages: the two states of the
+     * difference, and the last id that was returned.
+     */
+    private static final Pattern INTERMEDIATE_STATE =
+            Pattern.compile("(?<from>[^.]+)\\.(?<to>[^.]+)\\.(?<lastId>[0-9a-f]{16})");
 
     /** Mailboxes whose counts are cached: about 10 MB. */
-    private static final int COUNTED = 100_000;
+    private static final int CACHED_MAILBOXES = 100_000;
 
     private final AccountOwners owners;
     private final Turns turns;
-    private final Cache<AccountUse, Counted> counted =
+    private final Cache<AccountUse, Counted> cachedCounts =
             Caffeine.newBuilder()
-                    .maximumWeight(COUNTED)
-                    .weigher((AccountUse _, Counted it) -> 3 + it.counts.size())
+                    .maximumWeight(CACHED_MAILBOXES)
+                    .weigher((AccountUse _, Counted counted) -> 3 + counted.counts.size())
                     .executor(Runnable::run)
                     .build();
 
@@ -51,6 +61,7 @@ public final class EmailViews {
         <T> T inTurn(EmailView view, Supplier<T> work);
     }
 
+    /** The counts of all mailboxes that one user may read, in one state. */
     private record Counted(EmailState state, Map<MailboxId, EmailMailbox.Counts> counts) {}
 
     public EmailViews(AccountOwners owners, Turns turns) {
@@ -62,35 +73,41 @@ public final class EmailViews {
         return owners.owner(use.account()).states();
     }
 
-    /** With all acknowledged changes. Fails as {@link #at}. */
+    /** The present state, with all acknowledged changes. Fails as {@link #at}. */
     public EmailState state(AccountUse use) {
         EntryId last = states(use).last();
-        return use.actor() instanceof Actor.Owner
-                ? EmailView.stateOf(last, "")
-                : at(use, last.seq()).state();
+        return use.actor() instanceof Actor.Owner ? stateOf(last) : at(use, last.seq()).state();
     }
 
-    /** For a guest, emails are also new when they are moved to where the guest can read them. */
+    /**
+     * False only if the user has got no new email between these entries. Always true for a guest,
+     * for whom an email is also new when it is moved to where they can read it.
+     */
     public boolean mayHaveNew(AccountUse use, ModSeq since, ModSeq upTo) {
         return use.actor() instanceof Actor.Guest
-                || states(use).mayHave(since, upTo, it -> !it.contents().isEmpty());
+                || states(use).mayHave(since, upTo, change -> !change.contents().isEmpty());
     }
 
+    /**
+     * False only if no setting or subscription has changed between these entries, or the user is a
+     * guest.
+     */
     public boolean mayHaveSettings(AccountUse use, ModSeq since, ModSeq upTo) {
         return use.actor() instanceof Actor.Owner
-                && states(use)
-                        .mayHave(
-                                since,
-                                upTo,
-                                it ->
-                                        isSetting(it)
-                                                || it instanceof Change.Subscribed
-                                                || it instanceof Change.Unsubscribed);
+                && states(use).mayHave(since, upTo, EmailViews::isSettingOrSubscription);
     }
 
+    private static boolean isSettingOrSubscription(Change change) {
+        return isSetting(change)
+                || change instanceof Change.Subscribed
+                || change instanceof Change.Unsubscribed;
+    }
+
+    /** Whether it changes the quota, or an annotation of the whole account. */
     public static boolean isSetting(Change change) {
         return change instanceof Change.QuotaChanged
-                || (change instanceof Change.MetadataChanged it && it.mailbox().isEmpty());
+                || (change instanceof Change.MetadataChanged metadata
+                        && metadata.mailbox().isEmpty());
     }
 
     /** The state of an account's own user. */
@@ -98,7 +115,10 @@ public final class EmailViews {
         return EmailView.stateOf(entry, "");
     }
 
-    /** That of a guest, for which an outline is enough. Absent if they may read nothing. */
+    /**
+     * The present state of a guest, for which an outline is enough. Absent if they may read
+     * nothing.
+     */
     public static Optional<EmailState> stateOf(AccountOwner owner, Actor.Guest guest) {
         EntryId last = owner.states().last();
         var view =
@@ -113,10 +133,9 @@ public final class EmailViews {
     /** An email of the account's own user, with all acknowledged changes. */
     public static Optional<EmailRow> find(AccountOwner owner, EmailId email) {
         IdSet ids = IdSet.of(LongStream.of(email.value()));
-        return new EmailView(
-                        AccountUse.own(owner.account()),
-                        owner.states().atLeast(owner.states().last().seq()))
-                .emails(it -> it.withEmails(ids)).stream().findAny();
+        NamedStates.Named present = owner.states().atLeast(owner.states().last().seq());
+        var view = new EmailView(AccountUse.own(owner.account()), present);
+        return view.emails(segment -> segment.withEmails(ids)).stream().findAny();
     }
 
     /**
@@ -126,67 +145,77 @@ public final class EmailViews {
     public EmailView at(AccountUse use, ModSeq seq) {
         NamedStates states = states(use);
         EmailView now = new EmailView(use, states.atLeast(seq)).requireReadable();
-        return now.account().seq().equals(seq)
-                ? now
-                : states.kept(seq)
-                        .map(it -> new EmailView(use, it))
-                        .filter(it -> it.rights().equals(now.rights()))
-                        .orElse(now);
+        if (now.account().seq().equals(seq)) {
+            return now;
+        }
+        return states.kept(seq)
+                .map(named -> new EmailView(use, named))
+                .filter(then -> then.rights().equals(now.rights()))
+                .orElse(now);
     }
 
+    /** The mailboxes of a view. Counts are optional, as they can need a scan of all emails. */
     public List<EmailMailbox> mailboxes(EmailView view, boolean withCounts) {
         return view.mailboxes(withCounts ? counts(view) : Map.of());
     }
 
     private Map<MailboxId, EmailMailbox.Counts> counts(EmailView view) {
-        Optional<Counted> known = Optional.ofNullable(counted.getIfPresent(view.use()));
-        if (known.isPresent() && known.get().state.equals(view.state())) {
-            return known.get().counts;
+        Optional<Counted> cached = Optional.ofNullable(cachedCounts.getIfPresent(view.use()));
+        if (cached.isPresent() && cached.get().state.equals(view.state())) {
+            return cached.get().counts;
         }
         Map<MailboxId, EmailMailbox.Counts> counts =
-                turns.inTurn(
-                        view,
-                        () ->
-                                known.flatMap(it -> updated(it, view))
-                                        .orElseGet(() ->
-                                                new MailboxCounts(view.trash(), Map.of())
-                                                        .add(view.emails(Segment::allRows), 1))
-                                        .result());
-        counted.put(view.use(), new Counted(view.state(), counts));
+                turns.inTurn(view, () -> count(view, cached).result());
+        cachedCounts.put(view.use(), new Counted(view.state(), counts));
         return counts;
     }
 
-    private Optional<MailboxCounts> updated(Counted known, EmailView view) {
-        return states(view.use())
-                .kept(known.state.seq())
-                .map(it -> new EmailView(view.use(), it))
-                .filter(it -> it.state().equals(known.state) && it.trash().equals(view.trash()))
-                .map(it -> new Difference(it, view))
-                .map(it ->
-                        new MailboxCounts(view.trash(), known.counts)
-                                .add(it.earlier(true), -1)
-                                .add(it.later(true), 1));
+    /**
+     * Counts only the threads that have changed since the cached counts, if it can, or else all.
+     */
+    private MailboxCounts count(EmailView view, Optional<Counted> cached) {
+        Optional<EmailView> before = cached.flatMap(counted -> comparableView(counted.state, view));
+        if (before.isEmpty()) {
+            return new MailboxCounts(view.trash(), Map.of()).add(view.emails(Segment::allRows), 1);
+        }
+        var difference = new Difference(before.get(), view);
+        return new MailboxCounts(view.trash(), cached.orElseThrow().counts)
+                .add(difference.earlier(/* withThreads= */ true), -1)
+                .add(difference.later(/* withThreads= */ true), 1);
     }
 
-    /** Fails as {@link EmailState#unknown}. */
+    /**
+     * The view of a state that is still in memory. Absent if another mailbox was the trash then, as
+     * the counts of threads depend on that.
+     */
+    private Optional<EmailView> comparableView(EmailState state, EmailView now) {
+        return states(now.use())
+                .kept(state.seq())
+                .map(named -> new EmailView(now.use(), named))
+                .filter(then -> then.state().equals(state) && then.trash().equals(now.trash()));
+    }
+
+    /** What has changed since a state that a client has. Fails as {@link EmailState#unknown}. */
     public Difference since(String state, EmailView now) {
-        return turns.inTurn(now, () -> new Difference(earlier(state, now), now));
+        return turns.inTurn(now, () -> new Difference(viewOf(state, now), now));
     }
 
-    private EmailView earlier(String text, EmailView now) {
+    /** The view that a client's state names: the present one, or an earlier one. */
+    private EmailView viewOf(String text, EmailView now) {
         EmailState state = EmailState.parse(text);
         if (state.equals(now.state())) {
             return now;
         }
-        if (!now.account().seq().isAfter(state.seq())
-                || now.account().lives().renewAfter(state.seq())) {
+        boolean isEarlier = now.account().seq().isAfter(state.seq());
+        if (!isEarlier || now.account().lives().renewAfter(state.seq())) {
             throw EmailState.unknown();
         }
         NamedStates states = states(now.use());
+        // The hash differs if the client's state is of another history, or of other rights.
         return states.kept(state.seq())
                 .or(() -> states.replay(state.seq()))
-                .map(it -> new EmailView(now.use(), it))
-                .filter(it -> it.state().equals(state))
+                .map(named -> new EmailView(now.use(), named))
+                .filter(then -> then.state().equals(state))
                 .orElseThrow(EmailState::unknown);
     }
 
@@ -199,28 +228,33 @@ public final class EmailViews {
     }
 
     private ObjectChanges page(EmailView now, ObjectChanges.Type type, String since, int most) {
-        Matcher begun = BEGUN.matcher(since);
-        boolean isBegun = begun.matches();
-        EmailView to = isBegun ? earlier(begun.group(2), now) : now;
-        EmailView from = earlier(isBegun ? begun.group(1) : since, now);
+        Matcher intermediate = INTERMEDIATE_STATE.matcher(since);
+        boolean continues = intermediate.matches();
+        EmailView to = continues ? viewOf(intermediate.group("to"), now) : now;
+        EmailView from = viewOf(continues ? intermediate.group("from") : since, now);
         var difference = new Difference(from, to);
-        NavigableMap<Long, Difference.Kind> all = difference.of(type).descendingMap();
-        Map<Long, Difference.Kind> left =
-                isBegun ? all.tailMap(HexFormat.fromHexDigitsToLong(begun.group(3)), false) : all;
-        List<Long> page = left.keySet().stream().limit(most).toList();
-        Function<Difference.Kind, List<Long>> only =
-                kind -> page.stream().filter(it -> all.get(it) == kind).toList();
+
+        NavigableMap<Long, Difference.Kind> remaining = difference.of(type).descendingMap();
+        if (continues) {
+            long lastId = HexFormat.fromHexDigitsToLong(intermediate.group("lastId"));
+            remaining = remaining.tailMap(lastId, false);
+        }
+        List<Long> ids = remaining.keySet().stream().limit(most).toList();
+        boolean isLastPage = ids.size() == remaining.size();
         return new ObjectChanges(
-                page.size() == left.size()
-                        ? to.state().toString()
-                        : from.state()
-                                + "."
-                                + to.state()
-                                + "."
-                                + HexFormat.of().toHexDigits(page.getLast()),
-                only.apply(Difference.Kind.CREATED),
-                only.apply(Difference.Kind.UPDATED),
-                only.apply(Difference.Kind.DESTROYED),
+                isLastPage ? to.state().toString() : intermediateState(from, to, ids.getLast()),
+                ofKind(Difference.Kind.CREATED, ids, remaining),
+                ofKind(Difference.Kind.UPDATED, ids, remaining),
+                ofKind(Difference.Kind.DESTROYED, ids, remaining),
                 type == ObjectChanges.Type.MAILBOX && difference.isOnlyCounts());
+    }
+
+    private static String intermediateState(EmailView from, EmailView to, long lastId) {
+        return from.state() + "." + to.state() + "." + HexFormat.of().toHexDigits(lastId);
+    }
+
+    private static List<Long> ofKind(
+            Difference.Kind kind, List<Long> ids, Map<Long, Difference.Kind> kinds) {
+        return ids.stream().filter(id -> kinds.get(id) == kind).toList();
     }
 }
