@@ -37,16 +37,21 @@ final class EmailIds {
     private final Supplier<Lives> lives;
     private final ReentrantLock lock = new ReentrantLock();
     private final Clock clock;
+
+    /** The first unused id of the present block. The lock guards this field and those below. */
     private long next;
+
+    /** The first id after the present block; zero until there is a block. */
     private long end;
 
-    /** When the present block was reserved. */
-    private Instant since = Instant.MIN;
+    /** When the present block was requested. */
+    private Instant reservedAt = Instant.MIN;
 
-    /** The size of the block that was reserved last. */
-    private int size;
+    /** The size of the block that was requested last. */
+    private int lastSize;
 
-    private Optional<PendingRequest> reserved = Optional.empty();
+    /** The request for the block after the present one, if that was made in advance. */
+    private Optional<PendingRequest> nextBlock = Optional.empty();
 
     /**
      * Starts without a block.
@@ -71,71 +76,113 @@ final class EmailIds {
     EmailId take(int count) {
         lock.lock();
         try {
-            while (end - next < count || isOld(since) || lives.get().skip(new EmailId(next))) {
+            while (!canAssign(count)) {
                 takeBlock(count);
             }
+            long first = next;
             next += count;
-            return new EmailId(next - count);
+            return new EmailId(first);
         } finally {
             lock.unlock();
         }
+    }
+
+    private long unused() {
+        return end - next;
+    }
+
+    /** Whether the present block has {@code count} unused ids, and they may still be used. */
+    private boolean canAssign(int count) {
+        return unused() >= count && !isTooOld(reservedAt) && !isOfAbandonedLife(next);
+    }
+
+    /** A new life of the account skips the ids that an earlier one may have assigned. */
+    private boolean isOfAbandonedLife(long id) {
+        return lives.get().skip(new EmailId(id));
     }
 
     /**
      * Whether ids reserved at this time are too old to be used, as the sweeper may have passed
      * them.
      */
-    private boolean isOld(Instant time) {
+    private boolean isTooOld(Instant time) {
         return time.isBefore(clock.instant().minus(MailboxLimits.EMAIL_ID_AGE));
     }
 
-    /** Keeps the rest of the present block if the new one follows it: the caller uses that up. */
+    /**
+     * Switches to the block that was requested in advance, or else reserves one of at least {@code
+     * least} ids. A block from an earlier request can be smaller.
+     */
     private void takeBlock(int least) {
-        Optional<PendingRequest> asked =
-                reserved.filter(it -> !isOld(it.since()) && !it.hasFailed());
-        reserved = Optional.empty();
-        Instant begin = asked.map(PendingRequest::since).orElseGet(clock::instant);
-        Answer answer = asked.isPresent() ? asked.get().await() : commit.apply(reservation(least));
+        Optional<PendingRequest> inAdvance =
+                nextBlock.filter(request -> !isTooOld(request.since()) && !request.hasFailed());
+        nextBlock = Optional.empty();
+        Instant requestedAt = inAdvance.map(PendingRequest::since).orElseGet(clock::instant);
+        Answer answer =
+                inAdvance.isPresent()
+                        ? inAdvance.get().await()
+                        : commit.apply(newReservation(least));
         if (!(answer instanceof Answer.Reserved(_, var first, var count))) {
             throw new IllegalStateException("no ids were reserved: " + answer);
         }
-        boolean isJoined = first.value() == end && !isOld(since) && end - next + count >= least;
-        next = isJoined ? next : first.value();
+        // The rest of the present block gets the time of the new one. So it is kept only if the
+        // caller uses it up at once.
+        boolean keepsRest =
+                first.value() == end && !isTooOld(reservedAt) && unused() + count >= least;
+        if (!keepsRest) {
+            next = first.value();
+        }
         end = first.value() + count;
-        since = begin;
+        reservedAt = requestedAt;
     }
 
-    private Request reservation(int least) {
-        size = Math.max(least, nextSize());
-        return new Request.ReserveEmailIds(size);
+    /** Chooses the size of the next block, and remembers it. */
+    private Request newReservation(int least) {
+        lastSize = Math.max(least, nextSize());
+        return new Request.ReserveEmailIds(lastSize);
     }
 
     private int nextSize() {
-        if (end == 0 && isNewAccount.getAsBoolean()) {
+        if (!hasBlock() && isNewAccount.getAsBoolean()) {
             return MailboxLimits.EMAIL_ID_BLOCK;
         }
-        if (isOld(since)) {
+        if (isTooOld(reservedAt)) { // also without a block
             return FIRST_BLOCK;
         }
-        boolean isBusy = since.isAfter(clock.instant().minus(BLOCK_TIME));
-        return Math.min(
-                2 * size, isBusy ? MailboxLimits.RESERVED_EMAIL_IDS : MailboxLimits.EMAIL_ID_BLOCK);
+        boolean isBusy = reservedAt.isAfter(clock.instant().minus(BLOCK_TIME));
+        int largest = isBusy ? MailboxLimits.RESERVED_EMAIL_IDS : MailboxLimits.EMAIL_ID_BLOCK;
+        return Math.min(2 * lastSize, largest);
     }
 
-    /** A request for the next block, if the present one runs low. The caller must commit it. */
-    Optional<PendingRequest> nextReservation(Function<Request, PendingRequest> request) {
+    private boolean hasBlock() {
+        return end > 0;
+    }
+
+    /**
+     * Whether the last quarter of a block has begun. After the smallest block, no further message
+     * is expected.
+     */
+    private boolean runsLow() {
+        return hasBlock() && lastSize > FIRST_BLOCK && unused() < Math.max(1, lastSize / 4);
+    }
+
+    /**
+     * A request for the next block, if the present one runs low. The caller must commit it.
+     *
+     * @param toPending makes a request one whose answer {@link #take} can wait for
+     */
+    Optional<PendingRequest> nextReservation(Function<Request, PendingRequest> toPending) {
         // The thread that holds the lock is taking an id, and may reserve a block itself. It may be
         // this one.
         if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
             return Optional.empty();
         }
         try {
-            boolean isLow = end > 0 && size > FIRST_BLOCK && end - next < Math.max(1, size / 4);
-            if (!isLow || reserved.isPresent()) {
+            if (!runsLow() || nextBlock.isPresent()) {
                 return Optional.empty();
             }
-            reserved = Optional.of(request.apply(reservation(FIRST_BLOCK)));
-            return reserved;
+            nextBlock = Optional.of(toPending.apply(newReservation(FIRST_BLOCK)));
+            return nextBlock;
         } finally {
             lock.unlock();
         }
