@@ -177,22 +177,21 @@ public final class MailboxEdits extends EmailPlan {
         }
 
         MailboxId update(MailboxEdit edit) {
-            MailboxState it = find(edit);
-            MailboxName name =
-                    below(
-                            edit.parent().isPresent()
-                                    ? parent(edit.parent().get())
-                                    : it.name().parent(),
-                            edit.name()
-                                    .orElseGet(() ->
-                                            before.requireMailbox(it.id())
-                                                    .name()
-                                                    .levels()
-                                                    .getLast()));
-            rename(it, name);
+            MailboxState mailbox = find(edit);
+            Optional<MailboxName> parent =
+                    edit.parent().isPresent()
+                            ? parent(edit.parent().get())
+                            : mailbox.name().parent();
+            MailboxName name = below(parent, edit.name().orElseGet(() -> originalLevel(mailbox)));
+            rename(mailbox, name);
             edit.role().ifPresent(role -> setUse(name, use(role)));
             edit.sortOrder().ifPresent(order -> sort(name, order));
-            return it.id();
+            return mailbox.id();
+        }
+
+        /** The last level of its name before the call: {@link #makeWay} may have replaced that. */
+        private String originalLevel(MailboxState mailbox) {
+            return before.requireMailbox(mailbox.id()).name().levels().getLast();
         }
 
         MailboxId destroy(MailboxEdit edit) {
@@ -241,35 +240,34 @@ public final class MailboxEdits extends EmailPlan {
         }
 
         private void annotate(MailboxName mailbox, AnnotationName name, Optional<String> value) {
-            commit.add(
-                    new Request.SetMetadata(
-                            Optional.of(mailbox),
-                            Map.of(
-                                    name,
-                                    value.map(it ->
-                                            Octets.wrap(it.getBytes(StandardCharsets.US_ASCII))))));
+            Optional<Octets> octets =
+                    value.map(text -> Octets.wrap(text.getBytes(StandardCharsets.US_ASCII)));
+            commit.add(new Request.SetMetadata(Optional.of(mailbox), Map.of(name, octets)));
         }
 
+        /** Absent for the top level. */
         private Optional<MailboxName> parent(MailboxEdit.Parent parent) {
-            return parent.id()
-                    .map(it ->
-                            visible(commit.state(), actor, it)
-                                    .orElseThrow(() ->
-                                            SetError.invalid(
-                                                    "parentId", "There is no such mailbox"))
-                                    .name());
+            return parent.id().map(this::parentName);
         }
 
+        private MailboxName parentName(MailboxId id) {
+            return visible(commit.state(), actor, id)
+                    .orElseThrow(() -> SetError.invalid("parentId", "There is no such mailbox"))
+                    .name();
+        }
+
+        /** The empty role is none. Unlike IMAP's attributes, roles must be in lower case. */
         private static Optional<SpecialUse> use(String role) {
-            return Optional.of(role)
-                    .filter(it -> !it.isEmpty())
-                    .map(it ->
-                            SpecialUse.parse("\\" + it)
-                                    .filter(use -> !use.isVirtual() && it.matches("[a-z]+"))
-                                    .orElseThrow(() ->
-                                            SetError.invalid(
-                                                    "role",
-                                                    "A mailbox can get the roles archive, drafts, important, junk, sent and trash")));
+            if (role.isEmpty()) {
+                return Optional.empty();
+            }
+            Optional<SpecialUse> use = SpecialUse.parse("\\" + role);
+            if (use.isEmpty() || use.get().isVirtual() || !role.matches("[a-z]+")) {
+                throw SetError.invalid(
+                        "role",
+                        "A mailbox can get the roles archive, drafts, important, junk, sent and trash");
+            }
+            return use;
         }
 
         private static MailboxName personal(MailboxName name) {

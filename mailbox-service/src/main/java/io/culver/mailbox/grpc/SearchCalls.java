@@ -9,6 +9,7 @@ import io.culver.model.SearchCriteria;
 import io.culver.model.SortOrder;
 import io.culver.model.SortResult;
 import io.culver.model.ThreadAlgorithm;
+import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.IdCodec;
@@ -66,16 +67,17 @@ final class SearchCalls {
                 responses,
                 out -> {
                     var batches =
-                            new ResponseBatches<SearchMailboxesResponse.Searched>(batch ->
-                                    out.accept(
-                                            SearchMailboxesResponse.newBuilder()
-                                                    .addAllMailboxes(batch)
-                                                    .build()));
+                            new ResponseBatches<SearchMailboxesResponse.Searched>(
+                                    batch -> out.accept(encode(batch)));
                     search.search(use, mailboxes, criteria)
-                            .map(it -> SearchCodec.encode(it.toSearchedMailbox()))
+                            .map(found -> SearchCodec.encode(found.toSearchedMailbox()))
                             .forEach(batches::add);
                     batches.flush();
                 });
+    }
+
+    private static SearchMailboxesResponse encode(List<SearchMailboxesResponse.Searched> batch) {
+        return SearchMailboxesResponse.newBuilder().addAllMailboxes(batch).build();
     }
 
     void sort(SortRequest request, StreamObserver<SortResponse> responses) {
@@ -92,13 +94,13 @@ final class SearchCalls {
                                     mailbox,
                                     criteria,
                                     sortOrder,
-                                    (done, total) ->
-                                            out.accept(
-                                                    SortResponse.newBuilder()
-                                                            .setProgress(encode(done, total))
-                                                            .build()));
+                                    (done, total) -> out.accept(sortProgress(done, total)));
                     inBatches(sorted.result().uids(), batch -> out.accept(encode(sorted, batch)));
                 });
+    }
+
+    private static SortResponse sortProgress(long done, long total) {
+        return SortResponse.newBuilder().setProgress(encode(done, total)).build();
     }
 
     private static SortResponse encode(OrderMessages.Sorted sorted, List<Uid> batch) {
@@ -126,20 +128,20 @@ final class SearchCalls {
                                     mailbox,
                                     criteria,
                                     algorithm,
-                                    (done, total) ->
-                                            out.accept(
-                                                    ThreadResponse.newBuilder()
-                                                            .setProgress(encode(done, total))
-                                                            .build()));
-                    inBatches(
-                            threads.members(),
-                            batch ->
-                                    out.accept(
-                                            ThreadResponse.newBuilder()
-                                                    .setMembers(ThreadCodec.encode(batch))
-                                                    .setAt(threads.at().value())
-                                                    .build()));
+                                    (done, total) -> out.accept(threadProgress(done, total)));
+                    inBatches(threads.members(), batch -> out.accept(encode(threads, batch)));
                 });
+    }
+
+    private static ThreadResponse threadProgress(long done, long total) {
+        return ThreadResponse.newBuilder().setProgress(encode(done, total)).build();
+    }
+
+    private static ThreadResponse encode(OrderMessages.Threads threads, List<ThreadMember> batch) {
+        return ThreadResponse.newBuilder()
+                .setMembers(ThreadCodec.encode(batch))
+                .setAt(threads.at().value())
+                .build();
     }
 
     private static Progress encode(long done, long total) {

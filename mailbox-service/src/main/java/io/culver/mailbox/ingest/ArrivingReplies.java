@@ -86,23 +86,28 @@ public final class ArrivingReplies {
         if (replies.isEmpty()) {
             return;
         }
-        messages.flatMap(it ->
-                        Optional.ofNullable(replies.remove(it.email()))
-                                .flatMap(ThreadIds::own)
-                                .map(own -> new ThreadLinks.Link(own, it.thread()))
-                                .stream())
+        messages.flatMap(message -> takeLink(message).stream())
                 .gather(Gatherers.windowFixed(MailboxLimits.IDS_PER_CALL))
-                .forEach(some ->
-                        store.threads()
-                                .put(
-                                        account,
-                                        some.stream()
-                                                .collect(
-                                                        Collectors.toMap(
-                                                                it ->
-                                                                        ThreadLinks.slot(
-                                                                                it.message()),
-                                                                it -> it,
-                                                                (_, later) -> later))));
+                .forEach(batch -> store.threads().put(account, bySlot(batch)));
+    }
+
+    /**
+     * Forgets a noted reply, so that its copies are not linked again. Absent for other messages,
+     * and for a reply without a Message-ID.
+     */
+    private Optional<ThreadLinks.Link> takeLink(NewMessage message) {
+        return Optional.ofNullable(replies.remove(message.email()))
+                .flatMap(ThreadIds::own)
+                .map(own -> new ThreadLinks.Link(own, message.thread()));
+    }
+
+    /** Of two links for one slot, the later one replaces the other, as in the store. */
+    private static Map<Integer, ThreadLinks.Link> bySlot(List<ThreadLinks.Link> links) {
+        return links.stream()
+                .collect(
+                        Collectors.toMap(
+                                link -> ThreadLinks.slot(link.message()),
+                                link -> link,
+                                (_, later) -> later));
     }
 }

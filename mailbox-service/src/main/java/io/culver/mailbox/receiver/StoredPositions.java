@@ -59,22 +59,24 @@ public final class StoredPositions implements Positions {
             change(
                     account,
                     rows::swapBeforeCommit,
-                    row ->
-                            Optional.of(
-                                    row.map(it ->
-                                                    new Stored(
-                                                            newId(),
-                                                            it.turn(),
-                                                            it.position().min(before),
-                                                            it.lastBase().isAfter(base)
-                                                                    ? it.lastBase()
-                                                                    : base))
-                                            .orElseGet(() ->
-                                                    new Stored(newId(), newId(), before, base))));
+                    row -> Optional.of(expecting(row, before, base)));
         } catch (MailException failure) {
             // Whatever became of the row, the commit is not made.
             throw failure.error() == MailError.OUTCOME_UNKNOWN ? unavailable() : failure;
         }
+    }
+
+    /**
+     * The row with a position no later than {@code before}, and a last base no earlier than {@code
+     * base}.
+     */
+    private Stored expecting(Optional<Stored> row, LogPosition before, ModSeq base) {
+        if (row.isEmpty()) {
+            return new Stored(newId(), newId(), before, base);
+        }
+        Stored stored = row.get();
+        ModSeq lastBase = stored.lastBase().isAfter(base) ? stored.lastBase() : base;
+        return new Stored(newId(), stored.turn(), stored.position().min(before), lastBase);
     }
 
     /**
@@ -113,18 +115,19 @@ public final class StoredPositions implements Positions {
      */
     @Override
     public void confirm(AccountId account, Stored begun, LogPosition reached, boolean isAtEnd) {
-        change(
-                account,
-                row ->
-                        row.filter(it -> !(isAtEnd && expectsNothing(it, begun, reached.known())))
-                                .map(it ->
-                                        it.position().compareTo(reached) >= 0
-                                                ? it
-                                                : new Stored(
-                                                        newId(),
-                                                        it.turn(),
-                                                        reached,
-                                                        it.lastBase())));
+        change(account, row -> row.flatMap(stored -> confirmed(stored, begun, reached, isAtEnd)));
+    }
+
+    /** The row after a confirmation; absent if nothing is left to fetch. */
+    private Optional<Stored> confirmed(
+            Stored stored, Stored begun, LogPosition reached, boolean isAtEnd) {
+        if (isAtEnd && expectsNothing(stored, begun, reached.known())) {
+            return Optional.empty();
+        }
+        if (stored.position().compareTo(reached) >= 0) {
+            return Optional.of(stored);
+        }
+        return Optional.of(new Stored(newId(), stored.turn(), reached, stored.lastBase()));
     }
 
     /**

@@ -73,25 +73,22 @@ final class EmailMatching {
         if (wanted.size() > TextSearchLimits.TEXT_CRITERIA) {
             throw MailboxLimit.TEXT_CRITERIA.refusal();
         }
-        if (!wanted.isEmpty()) {
-            List<TextMatches> matches =
-                    answers.match(
-                            view.use().account(),
-                            wanted,
-                            new Candidates(copies()),
-                            view.account().seq());
-            textsOf(filter.all())
-                    .distinct()
-                    .forEach(text ->
-                            texts.put(
-                                    text,
-                                    IdSet.of(
-                                            places(text)
-                                                    .flatMapToLong(it ->
-                                                            matches
-                                                                    .get(wanted.indexOf(it))
-                                                                    .emails()
-                                                                    .stream()))));
+        if (wanted.isEmpty()) {
+            return;
+        }
+        List<TextMatches> matches =
+                answers.match(
+                        view.use().account(),
+                        wanted,
+                        new Candidates(copies()),
+                        view.account().seq());
+        for (SearchCriteria text : textsOf(filter.all()).distinct().toList()) {
+            // An email has the text if it has it in any of the places.
+            LongStream emails =
+                    places(text)
+                            .map(place -> matches.get(wanted.indexOf(place)))
+                            .flatMapToLong(found -> found.emails().stream());
+            texts.put(text, IdSet.of(emails));
         }
     }
 
@@ -184,12 +181,16 @@ final class EmailMatching {
                 threads.computeIfAbsent(
                         keyword,
                         _ ->
-                                IdSet.of(
-                                        view.emails(Segment::allRows).stream()
-                                                .filter(it ->
-                                                        it.keywords().contains(keyword.flag())
-                                                                == isSome)
-                                                .mapToLong(it -> it.thread().value())));
-        return it -> deciding.contains(it.thread().value()) == isSome;
+                                threadsWith(email ->
+                                        email.keywords().contains(keyword.flag()) == isSome));
+        return email -> deciding.contains(email.thread().value()) == isSome;
+    }
+
+    /** The threads that have such an email. */
+    private IdSet threadsWith(Predicate<EmailRow> wanted) {
+        return IdSet.of(
+                view.emails(Segment::allRows).stream()
+                        .filter(wanted)
+                        .mapToLong(email -> email.thread().value()));
     }
 }
