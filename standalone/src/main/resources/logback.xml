@@ -4,12 +4,13 @@
 <configuration>
   <!-- Silences logback's warning about the appender that is not used. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
+  <conversionRule conversionWord="facts" class="io.culver.standalone.log.FactsConverter"/>
   <turboFilter class="io.culver.standalone.log.GrpcNoise"/>
   <appender name="TEXT" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="io.culver.standalone.log.RepeatedWarnings"/>
     <encoder>
-      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{0} %replace(%msg %kvp){'\R', ' '} %replace(%mdc){'(\w+)=([^,]+)(, )?', '$1="$2" '}%n%replace(%ex){'(?m)^(?=.)', '    '}</pattern>
+      <pattern>%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX, UTC} %-5level %logger{0} %replace(%msg %kvp){'\R', ' '} %facts%n%replace(%ex){'(?m)^(?=.)', '    '}</pattern>
     </encoder>
   </appender>
   <appender name="JSON" class="ch.qos.logback.core.ConsoleAppender">

@@ -103,6 +103,8 @@ class LogLinesTest {
             facts.forEach((key, value) ->
                     assertTrue(object.contains("\"" + key + "\":\"" + value + "\""), object));
         }
+        String login = text.with("Login succeeded");
+        assertEquals(1, Pattern.compile(" account=").matcher(login).results().count(), login);
         assertEquals(List.of(), text.containing("pass-word", "sea-weed"));
         assertEquals(List.of(), json.containing("pass-word", "sea-weed"));
     }
