@@ -1,6 +1,7 @@
 package io.culver.standalone.command;
 
 import io.culver.imap.ImapFrontend;
+import io.culver.model.HostPort;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -13,6 +14,7 @@ import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.Pop3Ports;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
@@ -101,22 +103,26 @@ final class Foreground {
     void printAddresses(CulverServer server) {
         server.frontend().ifPresent(this::print);
         server.pop3().ifPresent(this::print);
-        server.jmap().ifPresent(at -> out.printf("JMAP on %s%n", at));
-        server.lmtp().ifPresent(lmtp -> out.printf("LMTP on %s%n", lmtp.address()));
-        server.scripts().ifPresent(at -> out.printf("ManageSieve on %s%n", at));
-        server.site().ifPresent(at -> out.printf("Port for a standby on %s%n", at));
-        server.http().ifPresent(at -> out.printf("HTTP on %s%n", at));
+        server.jmap().ifPresent(at -> print("JMAP", at));
+        server.lmtp().ifPresent(lmtp -> print("LMTP", lmtp.address()));
+        server.scripts().ifPresent(at -> print("ManageSieve", at));
+        server.site().ifPresent(at -> print("Port for a standby", at));
+        server.http().ifPresent(at -> print("HTTP", at));
         out.flush();
     }
 
     private void print(ImapFrontend imap) {
-        imap.address().ifPresent(at -> out.printf("IMAP on %s%n", at));
-        imap.tlsAddress().ifPresent(at -> out.printf("IMAP over TLS on %s%n", at));
+        imap.address().ifPresent(at -> print("IMAP", at));
+        imap.tlsAddress().ifPresent(at -> print("IMAP over TLS", at));
     }
 
     private void print(Pop3Ports pop3) {
-        out.printf("POP3 on %s%n", pop3.address());
-        pop3.tlsAddress().ifPresent(at -> out.printf("POP3 over TLS on %s%n", at));
+        print("POP3", pop3.address());
+        pop3.tlsAddress().ifPresent(at -> print("POP3 over TLS", at));
+    }
+
+    private void print(String service, InetSocketAddress address) {
+        out.printf("%s on %s%n", service, HostPort.text(address));
     }
 
     /** Reports that the server is ready, and waits until a signal has stopped it. */
