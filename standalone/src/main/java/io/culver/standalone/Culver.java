@@ -1,6 +1,7 @@
 package io.culver.standalone;
 
 import io.culver.model.Version;
+import io.culver.standalone.command.CommandGroups;
 import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
 import io.culver.standalone.config.ConfigurationException;
@@ -17,7 +18,6 @@ import picocli.CommandLine.ScopeType;
 /** The program {@code culver}: its main class and top-level command. */
 @Command(
         name = "culver",
-        description = "A distributed IMAP storage backend.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT, // all subcommands have --help and --version, too
         versionProvider = Culver.VersionLine.class)
@@ -75,6 +75,7 @@ public final class Culver {
     public static CommandLine commandLine(String... arguments) {
         var culver = new CommandLine(new Culver());
         CommandTree.addTo(culver, arguments);
+        CommandGroups.describe(culver);
         return culver;
     }
 
