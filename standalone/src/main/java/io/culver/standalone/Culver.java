@@ -4,6 +4,7 @@ import io.culver.model.Version;
 import io.culver.standalone.command.CommandGroups;
 import io.culver.standalone.command.CommandTree;
 import io.culver.standalone.command.ErrorText;
+import io.culver.standalone.command.MistypedCommands;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.DnsCaching;
 import java.util.concurrent.ExecutionException;
@@ -64,6 +65,8 @@ public final class Culver {
 
     private static int run(CommandLine culver, String[] arguments) {
         return culver.setCaseInsensitiveEnumValuesAllowed(true)
+                .setParameterExceptionHandler(
+                        new MistypedCommands(culver.getParameterExceptionHandler()))
                 .setExecutionExceptionHandler((failure, command, result) -> {
                     command.getErr().println("culver: " + ErrorText.of(failure));
                     return CommandLine.ExitCode.SOFTWARE;
