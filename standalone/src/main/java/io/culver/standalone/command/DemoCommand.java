@@ -8,6 +8,7 @@ import io.culver.node.access.AddAdministrator;
 import io.culver.node.api.TextForms;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.log.AuditFile;
 import io.culver.standalone.log.QuietLog;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
@@ -59,6 +60,8 @@ public final class DemoCommand implements Callable<Integer> {
         String login = options.account == null ? "demo" : options.account;
         options.account = login;
         Map<String, Object> keys = keys(data);
+        Path audit = data.resolve("audit.log");
+        AuditFile.divertTo(audit);
         try (var _ = new QuietLog()) {
             CulverServer server = foreground.start(keys);
             String password = addAccount(server, keys, data.resolve("demo-password"));
@@ -71,7 +74,7 @@ public final class DemoCommand implements Callable<Integer> {
             if (options.data == null) {
                 out.printf("It is deleted when the demo stops; --data DIR keeps it.%n");
             }
-            out.println();
+            out.printf("Logins and commands are logged in %s%n%n", audit);
             String domain = String.valueOf(keys.get(DOMAIN));
             String address = login.contains("@") || domain.isEmpty() ? login : login + "@" + domain;
             String token = token(server, keys, data.resolve("demo-token"));

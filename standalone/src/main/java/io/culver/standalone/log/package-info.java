@@ -1,4 +1,7 @@
-/** What keeps the log short: the filters of {@code logback.xml}, and a quiet start. */
+/**
+ * What keeps the log short: the classes of {@code logback.xml}, a quiet start, and a file for audit
+ * lines.
+ */
 @NullMarked
 package io.culver.standalone.log;
 

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -39,10 +40,16 @@ class DemoIT {
             String replies = shell(commands.get(2));
             assertTrue(shell(commands.get(0)).contains("INBOX"));
             assertTrue(shell(commands.get(1)).contains("Subject: Hello"), replies);
-            demo.awaitOutput("Login succeeded");
 
             Path data = Path.of(DATA.matcher(welcome).results().findFirst().orElseThrow().group(1));
-            assertTrue(Files.exists(data));
+            Path audit = data.resolve("audit.log");
+            assertTrue(welcome.contains("logged in " + audit + "\n"), welcome);
+            assertTrue(Files.readString(audit).contains("Login succeeded"));
+            assertEquals(
+                    "rw-------",
+                    PosixFilePermissions.toString(Files.getPosixFilePermissions(audit)));
+            assertFalse(demo.output().contains(" audit "), demo::output);
+
             assertEquals(143, demo.stop());
             assertFalse(Files.exists(data));
         }
