@@ -147,6 +147,7 @@ public final class DemoCommand implements Callable<Integer> {
         keys.put("culver.data", data.toString());
         keys.put("culver.imap.certificate", pair.certificate().toString());
         keys.put("culver.imap.key", pair.key().toString());
+        DemoConsole.addAddress(keys);
         return keys;
     }
 

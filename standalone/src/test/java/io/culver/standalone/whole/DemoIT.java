@@ -50,6 +50,12 @@ class DemoIT {
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(audit)));
             assertFalse(demo.output().contains(" audit "), demo::output);
 
+            String link =
+                    CulverProcess.run("account", "login-link", "--data=" + data, "demo").strip();
+            assertTrue(
+                    welcome.contains("Console   " + link.replaceFirst("login/link.*", "\n")), link);
+            assertTrue(shell("curl -si '" + link + "'").startsWith("HTTP/1.1 200"), link);
+
             assertEquals(143, demo.stop());
             assertFalse(Files.exists(data));
         }
