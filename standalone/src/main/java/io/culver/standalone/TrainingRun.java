@@ -6,6 +6,8 @@ import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.sample.MailGenerator;
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.standalone.command.DemoAccident;
+import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.SelfSignedCertificate;
 import io.culver.standalone.server.WarmUp;
 import io.culver.transfer.mail.SampleMail;
@@ -51,11 +53,11 @@ public final class TrainingRun {
             WarmUp.serve(
                     data,
                     settings(pair),
-                    (account, imap, administration) -> {
+                    (account, server, administration) -> {
                         runCommands(commands, data, account);
-                        fillAsDemo(administration);
+                        fillAsDemo(server, pair, administration);
                         try (var remote = AdministrationClient.open(data)) {
-                            TrainingLoad.run(imap, remote, load);
+                            TrainingLoad.run(WarmUp.address(server), remote, load);
                         }
                     });
         } finally {
@@ -77,10 +79,14 @@ public final class TrainingRun {
         return keys;
     }
 
-    private static void fillAsDemo(AdministrationClient client) {
+    private static void fillAsDemo(
+            CulverServer server, SelfSignedCertificate pair, AdministrationClient client) {
         var login = new LoginName("demo");
         client.addAccount(login, Secret.of("demo"));
         new SampleMail(client, login).fill();
+        var accident = new DemoAccident(client, login);
+        accident.happen(server, pair, "demo");
+        var _ = accident.row();
     }
 
     private static void runCommands(List<String> commands, Path data, String account)

@@ -18,7 +18,10 @@ class TrainingLoadTest {
                 WarmUp.serve(
                         data,
                         Map.of(),
-                        (_, imap, administration) ->
-                                TrainingLoad.run(imap, administration, Duration.ofSeconds(2))));
+                        (_, server, administration) ->
+                                TrainingLoad.run(
+                                        WarmUp.address(server),
+                                        administration,
+                                        Duration.ofSeconds(2))));
     }
 }

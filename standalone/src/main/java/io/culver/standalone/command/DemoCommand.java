@@ -7,6 +7,7 @@ import io.culver.model.MailException;
 import io.culver.node.access.AddAdministrator;
 import io.culver.node.api.TextForms;
 import io.culver.node.grpc.OperationsClient;
+import io.culver.node.past.TimelineRow;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.log.AuditFile;
 import io.culver.standalone.log.QuietLog;
@@ -35,7 +36,8 @@ import picocli.CommandLine.Spec;
         name = "demo",
         description = {
             "Runs a server with an account full of sample mail until Ctrl-C.",
-            "Prints how to connect, and 'ready' on a line of its own when it accepts connections."
+            "Prints how to connect, and 'ready' on a line of its own when it accepts connections.",
+            "In a new account, a phone has deleted some mail, which you can bring back. Audit lines go to audit.log in the data directory."
         })
 public final class DemoCommand implements Callable<Integer> {
     private static final String DOMAIN = "culver.accounts.default-domain";
@@ -45,10 +47,16 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Mixin private ServerOptions options = new ServerOptions();
 
-    @Option(names = "--empty", description = "Without sample mail.")
+    @Option(names = "--empty", description = "Without sample mail, and with nothing to undo.")
     private boolean isEmpty;
 
     @Spec private CommandSpec spec = CommandSpec.create();
+
+    /**
+     * @param password empty if it is not known
+     * @param isNew whether this run has added it
+     */
+    private record Account(LoginName login, String password, boolean isNew) {}
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -59,17 +67,15 @@ public final class DemoCommand implements Callable<Integer> {
         PrivateFiles.createDirectories(data);
         String login = options.account == null ? "demo" : options.account;
         options.account = login;
-        Map<String, Object> keys = keys(data);
+        var certificate = SelfSignedCertificate.in(data, Clock.systemUTC().instant());
+        Map<String, Object> keys = keys(data, certificate);
         Path audit = data.resolve("audit.log");
         AuditFile.divertTo(audit);
         try (var _ = new QuietLog()) {
             CulverServer server = foreground.start(keys);
-            String password = addAccount(server, keys, data.resolve("demo-password"));
-            if (!isEmpty) {
-                try (AdministrationClient client = Foreground.administration(server, keys)) {
-                    new SampleMail(client, new LoginName(login)).fill();
-                }
-            }
+            Account account = addAccount(server, keys, login, data.resolve("demo-password"));
+            Optional<TimelineRow> accident =
+                    isEmpty ? Optional.empty() : fill(server, keys, account, certificate);
             out.printf("The data of this demo is in %s%n", data);
             if (options.data == null) {
                 out.printf("It is deleted when the demo stops; --data DIR keeps it.%n");
@@ -78,18 +84,20 @@ public final class DemoCommand implements Callable<Integer> {
             String domain = String.valueOf(keys.get(DOMAIN));
             String address = login.contains("@") || domain.isEmpty() ? login : login + "@" + domain;
             String token = token(server, keys, data.resolve("demo-token"));
-            new DemoWelcome(login, password, address, token).print(server, out);
+            new DemoWelcome(login, account.password, address, token, data, accident)
+                    .print(server, out);
             server.warmUpInBackground();
         }
         return foreground.run();
     }
 
     /**
-     * Adds the account unless it exists, and returns its password; empty if that is not known.
+     * Adds the account unless it exists.
      *
      * @param kept has a generated password, for the next demo with this directory
      */
-    private String addAccount(CulverServer server, Map<String, Object> keys, Path kept)
+    private Account addAccount(
+            CulverServer server, Map<String, Object> keys, String login, Path kept)
             throws IOException {
         boolean isKnown = options.password != null || Files.exists(kept);
         String password =
@@ -101,7 +109,26 @@ public final class DemoCommand implements Callable<Integer> {
         if (isAdded && !isKnown) {
             PrivateFiles.write(kept, password + "\n");
         }
-        return isAdded || isKnown ? password : "";
+        return new Account(new LoginName(login), isAdded || isKnown ? password : "", isAdded);
+    }
+
+    /**
+     * Adds the sample mail, and returns the accident that is left to undo. Only a new account has
+     * one: in any other, a user may have mail of their own.
+     */
+    private static Optional<TimelineRow> fill(
+            CulverServer server,
+            Map<String, Object> keys,
+            Account account,
+            SelfSignedCertificate certificate) {
+        try (AdministrationClient client = Foreground.administration(server, keys)) {
+            new SampleMail(client, account.login).fill();
+            var accident = new DemoAccident(client, account.login);
+            if (account.isNew) {
+                accident.happen(server, certificate, account.password);
+            }
+            return accident.row();
+        }
     }
 
     /**
@@ -128,8 +155,7 @@ public final class DemoCommand implements Callable<Integer> {
         return Files.exists(kept) ? Files.readString(kept).strip() : "TOKEN";
     }
 
-    private Map<String, Object> keys(Path data) throws IOException {
-        var pair = SelfSignedCertificate.in(data, Clock.systemUTC().instant());
+    private Map<String, Object> keys(Path data, SelfSignedCertificate pair) {
         Map<String, Object> keys = new HashMap<>();
         keys.put(DOMAIN, "localhost");
         keys.put("culver.pop3.enabled", true);

@@ -2,12 +2,15 @@ package io.culver.standalone.command;
 
 import io.culver.imap.ImapFrontend;
 import io.culver.model.HostPort;
+import io.culver.node.past.TimelineRow;
 import io.culver.standalone.config.ConfigurationException;
 import io.culver.standalone.server.CulverServer;
 import io.culver.standalone.server.Pop3Ports;
 import java.io.PrintWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Prints how to use a demo, with commands that work as they are printed.
@@ -15,14 +18,30 @@ import java.net.InetSocketAddress;
  * @param password empty if it is not known; curl asks for it then
  * @param address for which the account gets mail
  * @param token of an administrator, for HTTP
+ * @param data the directory by which commands find the demo
+ * @param accident the row of the timeline that is there to be undone
  */
-record DemoWelcome(String login, String password, String address, String token) {
+record DemoWelcome(
+        String login,
+        String password,
+        String address,
+        String token,
+        Path data,
+        Optional<TimelineRow> accident) {
+
+    /** Where a client on this machine reaches IMAP over TLS. */
+    static InetSocketAddress tlsAddress(CulverServer server) {
+        return reachable(imap(server).tlsAddress().orElseThrow());
+    }
+
+    private static ImapFrontend imap(CulverServer server) {
+        return server.frontend()
+                .orElseThrow(() -> new ConfigurationException("demo needs the role all"));
+    }
 
     void print(CulverServer server, PrintWriter out) {
-        ImapFrontend imap =
-                server.frontend()
-                        .orElseThrow(() -> new ConfigurationException("demo needs the role all"));
-        InetSocketAddress tls = reachable(imap.tlsAddress().orElseThrow());
+        ImapFrontend imap = imap(server);
+        InetSocketAddress tls = tlsAddress(server);
         out.printf(
                 "  account   %s%n  password  %s%n",
                 login, password.isEmpty() ? "(as before)" : password);
@@ -62,7 +81,22 @@ record DemoWelcome(String login, String password, String address, String token) 
                         out.printf(
                                 "Begin with JMAP:%n%n  %s %s%n%n",
                                 curl, word(url(at) + "/.well-known/jmap")));
+        accident.ifPresent(row -> printAccident(row, server, out));
         out.printf("Ctrl-C stops it.%n");
+    }
+
+    private void printAccident(TimelineRow row, CulverServer server, PrintWriter out) {
+        out.printf("A phone has deleted %d messages from %s. ", row.messages(), row.mailbox());
+        server.http()
+                .ifPresentOrElse(
+                        at ->
+                                out.printf(
+                                        "To see and undo that, log in as %s at %s/, or run:%n%n",
+                                        login, url(at)),
+                        () -> out.printf("To see and undo that, run:%n%n"));
+        String account = "--data " + word(data.toAbsolutePath().toString()) + " " + word(login);
+        out.printf("  ./culver timeline show %s%n", account);
+        out.printf("  ./culver timeline undo %s %s%n%n", account, row.id());
     }
 
     /** Curl speaks no LMTP, but passes lines on. */

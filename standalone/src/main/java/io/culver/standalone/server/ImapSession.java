@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,11 +9,12 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.Base64;
 
 /**
- * A client's session with a server of this process, for warm-ups and training runs. It reads only
- * the last line of a response: a real client would take as much time as the server, and the
- * compiler's, too.
+ * A client's session with a server of this process, for warm-ups, training runs and the demo. It
+ * reads only the last line of a response: a real client would take as much time as the server, and
+ * the compiler's, too.
  */
 public final class ImapSession implements AutoCloseable {
     /** Is in no generated mail. */
@@ -30,19 +32,36 @@ public final class ImapSession implements AutoCloseable {
         this.socket = socket;
     }
 
+    /** A session that is not logged in yet. It closes the socket with itself. */
+    public static ImapSession over(Socket socket) throws IOException {
+        try {
+            socket.setTcpNoDelay(true);
+            socket.setSoTimeout((int) PATIENCE.toMillis());
+        } catch (IOException broken) {
+            socket.close();
+            throw broken;
+        }
+        return new ImapSession(socket);
+    }
+
     /** Connects without TLS. */
     public static ImapSession logIn(InetSocketAddress server, String account, String password)
             throws IOException {
-        var session = new ImapSession(new Socket(server.getAddress(), server.getPort()));
+        var session = over(new Socket(server.getAddress(), server.getPort()));
         try {
-            session.socket.setTcpNoDelay(true);
-            session.socket.setSoTimeout((int) PATIENCE.toMillis());
             session.send(TAG + "LOGIN " + account + " " + password + "\r\n", "LOGIN");
         } catch (IOException refused) {
             session.close();
             throw refused;
         }
         return session;
+    }
+
+    /** Logs in with a name and a password of any characters. RFC 4616 §2 */
+    public void authenticate(String account, String password) throws IOException {
+        byte[] plain = ("\0" + account + "\0" + password).getBytes(UTF_8);
+        String response = Base64.getEncoder().encodeToString(plain);
+        send(TAG + "AUTHENTICATE PLAIN " + response + "\r\n", "AUTHENTICATE");
     }
 
     /** Sends a command and receives its responses. Fails if the server refuses it. */

@@ -68,7 +68,7 @@ public final class WarmUp {
     /** Uses the account of a running server. */
     @FunctionalInterface
     public interface Use {
-        void of(String account, InetSocketAddress imap, AdministrationClient administration)
+        void of(String account, CulverServer server, AdministrationClient administration)
                 throws IOException;
     }
 
@@ -92,7 +92,7 @@ public final class WarmUp {
             for (int i = 0; i < ROUNDS; i++) {
                 use(address, password, mail);
             }
-            last.of(ACCOUNT, address, administration);
+            last.of(ACCOUNT, server, administration);
         }
     }
 
@@ -103,7 +103,8 @@ public final class WarmUp {
         return CulverServer.start(Settings.of(keys));
     }
 
-    static InetSocketAddress address(CulverServer server) {
+    /** Where the server speaks IMAP without TLS. */
+    public static InetSocketAddress address(CulverServer server) {
         return server.frontend().orElseThrow().address().orElseThrow();
     }
 

@@ -50,6 +50,8 @@ class DemoIT {
                     PosixFilePermissions.toString(Files.getPosixFilePermissions(audit)));
             assertFalse(demo.output().contains(" audit "), demo::output);
 
+            assertFalse(welcome.contains("phone"), welcome);
+            assertEquals("", CulverProcess.run("timeline", "show", "--data=" + data, "demo"));
             String link =
                     CulverProcess.run("account", "login-link", "--data=" + data, "demo").strip();
             assertTrue(
@@ -59,6 +61,41 @@ class DemoIT {
             assertEquals(143, demo.stop());
             assertFalse(Files.exists(data));
         }
+    }
+
+    @Test
+    void hasOneAccidentThatIsUndoneAsPrinted(@TempDir Path data)
+            throws IOException, InterruptedException {
+        String[] arguments = {
+            "demo", "--port=0", "--tls-port=0", "--password=it's \"$1\"", "--data=" + data
+        };
+        List<String> commands;
+        try (var demo = CulverProcess.start(arguments)) {
+            assertTrue(
+                    demo.output().contains("A phone has deleted 12 messages from Archive"),
+                    demo::output);
+            commands = timelineCommands(demo);
+            demo.stop();
+        }
+        try (var demo = CulverProcess.start(arguments)) {
+            assertEquals(commands, timelineCommands(demo));
+            String rows = run(commands.get(0));
+            assertTrue(rows.matches("\\S+ \\S+ deleted 12 \"Archive\" .*iPhone Mail.*\n"), rows);
+            String result = run(commands.get(1));
+            assertTrue(result.startsWith("Archive: 12 messages restored\n"), result);
+            demo.stop();
+        }
+        try (var demo = CulverProcess.start(arguments)) {
+            assertEquals(List.of(), timelineCommands(demo));
+        }
+    }
+
+    private static List<String> timelineCommands(CulverProcess demo) {
+        return demo.output().lines().filter(it -> it.startsWith("  ./culver timeline")).toList();
+    }
+
+    private static String run(String printed) throws IOException, InterruptedException {
+        return CulverProcess.run(printed.replace("  ./culver ", "").split(" ", -1));
     }
 
     @Test

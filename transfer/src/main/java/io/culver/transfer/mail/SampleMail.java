@@ -3,6 +3,7 @@ package io.culver.transfer.mail;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Octets;
+import io.culver.model.UidSet;
 import io.culver.sample.GeneratedMail;
 import io.culver.sample.MailGenerator;
 import io.culver.transfer.grpc.AccountMail;
@@ -19,6 +20,8 @@ import java.util.TreeMap;
 
 /** Fills the demo's account with generated mail. */
 public final class SampleMail {
+    public static final MailboxName ARCHIVE = new MailboxName("Archive");
+
     /** A fixed seed, so that everybody who tries the demo sees the same mail. */
     private static final long SEED = 9051;
 
@@ -31,7 +34,7 @@ public final class SampleMail {
                     Map.of(
                             "INBOX",
                             50,
-                            "Archive",
+                            ARCHIVE.value(),
                             15,
                             "Sent",
                             15,
@@ -57,7 +60,12 @@ public final class SampleMail {
                 fill(folders.create(FoundFolder.of(name)), messages, generator));
     }
 
-    private void fill(MailboxName mailbox, int messages, MailGenerator generator) {
+    /** Adds further messages to an account that was filled, and returns their UIDs. */
+    public UidSet addToArchive(int messages) {
+        return fill(ARCHIVE, messages, new MailGenerator(new SplittableRandom(SEED + 1)));
+    }
+
+    private UidSet fill(MailboxName mailbox, int messages, MailGenerator generator) {
         List<FoundMessage> batch = new ArrayList<>();
         for (int i = 0; i < messages; i++) {
             GeneratedMail generated = generator.next();
@@ -69,6 +77,8 @@ public final class SampleMail {
                             Optional.of(generated.received()),
                             mailbox.value()));
         }
-        mail.append(mailbox, batch);
+        var uids = UidSet.builder();
+        mail.append(mailbox, batch).uids().forEach(uids::add);
+        return uids.build();
     }
 }
