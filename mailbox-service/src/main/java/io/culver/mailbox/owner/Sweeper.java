@@ -208,9 +208,7 @@ final class Sweeper {
             if (!seq.isAfter(end)) {
                 contents.forEach(this::appended);
                 if (entry.change() instanceof Change.EmailIdsReserved it) {
-                    long first = it.first().value();
-                    emails.addRange(first, first + it.count());
-                    unused.addRange(first, first + it.count());
+                    reserved(it.first().value(), it.count());
                 }
                 return true;
             }
@@ -220,6 +218,17 @@ final class Sweeper {
             }
             contents.forEach(it -> emails.removeLong(it.email().value()));
             return true;
+        }
+
+        /**
+         * Adds the ids one by one. Most blocks have a single id, for which the library's {@code
+         * addRange} loops up to 65,536 times.
+         */
+        private void reserved(long first, int count) {
+            for (long id = first; id < first + count; id++) {
+                emails.addLong(id);
+                unused.addLong(id);
+            }
         }
 
         private void appended(NewMessage message) {
