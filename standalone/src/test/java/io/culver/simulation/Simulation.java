@@ -152,6 +152,7 @@ final class Simulation implements SimulationContext {
 
     private void run() {
         sharedStore.store().accountLog().create(AcceptAnyPassword.ACCOUNT);
+        scheduler.log(settings::toString);
         sharedStore.onAppend(seq -> scheduler.log(() -> "log head is %d".formatted(seq)));
         for (int i = 0; i < FRONT_ENDS; i++) {
             frontEnds.add(newFrontEnd(i));
@@ -316,6 +317,11 @@ final class Simulation implements SimulationContext {
     @Override
     public Optional<FrontEnd> frontEnd() {
         return Optional.of(frontEnds.get(random.nextInt(frontEnds.size())));
+    }
+
+    @Override
+    public int keptEntries() {
+        return settings.bounds().keptEntries();
     }
 
     @Override

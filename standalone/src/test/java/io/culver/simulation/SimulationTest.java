@@ -30,6 +30,13 @@ class SimulationTest {
         var _ = simulate(28, 8);
     }
 
+    /** Seed 84 keeps so few entries in its log that NOTIFY has overflowed in it. */
+    @Test
+    @Tag("slow")
+    void aSeedThatOnceFailedFindsNoViolation() {
+        var _ = simulate(84, 1);
+    }
+
     private static RunStatistics simulate(long first, int seeds) {
         RunStatistics statistics = new RunStatistics();
         for (long seed = first; seed < first + seeds; seed++) {

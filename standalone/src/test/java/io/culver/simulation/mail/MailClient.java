@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -277,9 +278,18 @@ public final class MailClient {
                     state.take(line);
                     notified.take(line);
                 };
+        long since = context.verifier().now();
         settled(session.command(NotifiedState.NOTIFY, op -> {}, receiver));
         context.setWaiting(true);
-        session.listen(context::isQuiet, RETRY, receiver);
+        BooleanSupplier isOver = () -> context.isQuiet() || notified.hasOverflowed();
+        session.listen(isOver, RETRY, receiver);
+        while (notified.hasOverflowed() && !session.isLost()) { // RFC 5465 §5.8
+            requireTrimmedLog(since);
+            notified.reset();
+            since = context.verifier().now();
+            settled(session.command(NotifiedState.NOTIFY, op -> {}, receiver));
+            session.listen(isOver, RETRY, receiver);
+        }
         checkNotified();
         if (!session.isLost()) {
             long selected = state.mailbox;
@@ -291,6 +301,15 @@ public final class MailClient {
         }
         settled(session.command("NOOP", op -> {}, receiver));
         context.setWaiting(false);
+    }
+
+    /** Notifications may end only if the log can have lost a change since they were requested. */
+    private void requireTrimmedLog(long since) {
+        long changes = context.verifier().now() - since;
+        if (changes <= context.keptEntries()) {
+            context.verifier()
+                    .violated("%s: NOTIFY overflowed after %d changes".formatted(name, changes));
+        }
     }
 
     private void checkNotified() {

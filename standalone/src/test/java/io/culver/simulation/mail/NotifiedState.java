@@ -22,7 +22,20 @@ final class NotifiedState {
     /** The counters in the last STATUS, by mailbox name. */
     private final TreeMap<String, String> counters = new TreeMap<>();
 
+    private boolean hasOverflowed;
+
+    /** Whether the server has turned notifications off, so that the client must ask again. */
+    boolean hasOverflowed() {
+        return hasOverflowed;
+    }
+
+    void reset() {
+        counters.clear();
+        hasOverflowed = false;
+    }
+
     void take(String line) {
+        hasOverflowed |= line.startsWith("* OK [NOTIFICATIONOVERFLOW]");
         Matcher matcher = STATUS.matcher(line);
         if (matcher.matches()) {
             counters.put(

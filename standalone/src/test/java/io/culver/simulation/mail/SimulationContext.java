@@ -27,4 +27,7 @@ public interface SimulationContext {
 
     /** Whether nothing has changed for so long that every notification must have arrived. */
     boolean isQuiet();
+
+    /** The number of latest entries that no checkpoint trims from the log. */
+    int keptEntries();
 }
