@@ -8,7 +8,7 @@
   <packaging>pom</packaging>
 
   <name>Culver</name>
-  <description>A distributed IMAP storage backend.</description>
+  <description>An IMAP server for one machine or a cluster that loses no acknowledged mail.</description>
   <licenses>
     <license>
       <name>Apache-2.0</name>

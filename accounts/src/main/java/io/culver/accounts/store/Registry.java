@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Small records that belong to no account, such as administrators, domains and tasks. Rows are
+ * Small records outside the logs of accounts, such as administrators, domains and tasks. Rows are
  * sorted by name within their section. Linearizable per row.
  *
  * <p>A section is one partition in Cassandra, and its writers compete. What can have more than

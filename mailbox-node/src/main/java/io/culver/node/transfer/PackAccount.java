@@ -28,7 +28,7 @@ import java.util.function.Consumer;
         right = Right.SYSTEM,
         task = true,
         text = {
-            "Writes an account with everything it has to a file, from which unpack restores it.",
+            "Writes an account with its mail, history and settings to a file, from which unpack restores it.",
             "Users can go on working. The file has their mail and passwords."
         })
 public record PackAccount(@Argument(label = "NAME", text = ChosenAccounts.NAME) LoginName account)

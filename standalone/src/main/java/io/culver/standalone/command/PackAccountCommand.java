@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "pack",
         description = {
-            "Writes an account with everything it has to a file, from which unpack restores it.",
+            "Writes an account with its mail, history and settings to a file, from which unpack restores it.",
             "Users can go on working. The file has their mail and passwords."
         })
 final class PackAccountCommand implements Callable<Integer> {
