@@ -38,7 +38,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Runs each service with an earlier version of the services that it calls and that call it. The
  * front end must match the transcripts of its own version, which use all calls between services.
  */
-@Proof(group = ProofGroup.VERSIONS, minutes = 26)
 @ParameterizedClass
 @EnumSource(EarlierVersion.class)
 class VersionsIT {
@@ -61,11 +60,9 @@ class VersionsIT {
     private final List<Cluster> clusters = new ArrayList<>();
 
     private final EarlierVersion version;
-    private final Path earlier;
 
-    VersionsIT(EarlierVersion version) throws IOException, InterruptedException {
+    VersionsIT(EarlierVersion version) {
         this.version = version;
-        earlier = version.checkout();
     }
 
     @AfterEach
@@ -74,17 +71,21 @@ class VersionsIT {
     }
 
     @TestFactory
+    @Proof(group = ProofGroup.FRONTENDS, minutes = 26)
     Stream<DynamicTest> earlierFrontEndAndSearchNode() throws IOException, InterruptedException {
-        return sessions("earlier_front_end", CulverProcess::start, this::startEarlier, earlier);
+        return sessions(
+                "earlier_front_end", CulverProcess::start, this::startEarlier, version.checkout());
     }
 
     @TestFactory
+    @Proof(group = ProofGroup.VERSIONS, minutes = 26)
     Stream<DynamicTest> earlierMailboxNode() throws IOException, InterruptedException {
         return sessions(
                 "earlier_mailbox_node", this::startEarlier, CulverProcess::start, Path.of(".."));
     }
 
     @Test
+    @Proof(group = ProofGroup.OLDEST, minutes = 3)
     void earlierCommandLine() throws IOException, InterruptedException {
         Path data = folder.resolve("commands");
         Path mail =
@@ -118,6 +119,7 @@ class VersionsIT {
 
     /** The earlier server runs no operations, and the command line says so. */
     @Test
+    @Proof(group = ProofGroup.OLDEST, minutes = 1)
     void earlierServer() throws IOException, InterruptedException {
         assumeTrue(version.compareTo(EarlierVersion.THIRD) < 0, "it runs operations");
         Path data = folder.resolve("server");
@@ -140,6 +142,7 @@ class VersionsIT {
 
     /** From 0.3 on, the command line of each version can command the server of the other. */
     @Test
+    @Proof(group = ProofGroup.OLDEST, minutes = 2)
     void operationsOfBothVersions() throws IOException, InterruptedException {
         assumeTrue(version.compareTo(EarlierVersion.THIRD) >= 0, "it has no operations");
         Path data = folder.resolve("operations");
@@ -165,7 +168,7 @@ class VersionsIT {
     private List<String> runEarlier(Path data, String... arguments)
             throws IOException, InterruptedException {
         List<String> command = new ArrayList<>();
-        command.add(earlier.resolve("culver").toString());
+        command.add(version.checkout().resolve("culver").toString());
         command.addAll(List.of(arguments));
         command.add("--data=" + data);
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -178,7 +181,7 @@ class VersionsIT {
 
     private CulverProcess startEarlier(String... arguments)
             throws IOException, InterruptedException {
-        return CulverProcess.startIn(earlier, arguments);
+        return CulverProcess.startIn(version.checkout(), arguments);
     }
 
     private Stream<DynamicTest> sessions(
@@ -195,12 +198,13 @@ class VersionsIT {
         var _ = cluster.startSearch(mailbox);
         var _ = cluster.startFrontend(mailbox, imap);
         var host = new ProcessHost(Cluster.data(folder, "mailbox", mailbox, 0), imap);
+        Path earlier = version.checkout();
         return Transcripts.in(frontEnd.resolve(TRANSCRIPTS), host)
-                .filter(test -> isCommon(test.getDisplayName()));
+                .filter(test -> isCommon(test.getDisplayName(), earlier));
     }
 
     /** Whether both versions behave as the transcript says. */
-    private boolean isCommon(String transcript) {
+    private boolean isCommon(String transcript, Path earlier) {
         return (version.compareTo(EarlierVersion.THIRD) >= 0 || !CHANGED.contains(transcript))
                 && Files.exists(earlier.resolve(TRANSCRIPTS).resolve(transcript));
     }

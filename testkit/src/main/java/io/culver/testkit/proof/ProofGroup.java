@@ -20,13 +20,16 @@ public enum ProofGroup {
     /** Storms on clusters that are upgraded from the older releases. */
     UPGRADES,
 
-    /** The transcripts and commands, with services of two versions. */
+    /** The transcripts, with a new front end at the mailbox nodes of earlier versions. */
     VERSIONS,
+
+    /** The transcripts, with the front ends of earlier versions at a new mailbox node. */
+    FRONTENDS,
 
     /** Logins and sessions in a cluster of two versions. */
     MIXED,
 
-    /** What an earlier version would misread is refused. */
+    /** Commands of two versions; what an earlier one would misread is refused. */
     OLDEST,
 
     /** Cassandra, and nodes that find each other. */
