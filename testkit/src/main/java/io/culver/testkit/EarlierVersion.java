@@ -16,7 +16,10 @@ public enum EarlierVersion {
     SECOND("6afb5745"),
 
     /** 0.3: embedded format 3; Cassandra's schema up to V017; parcels. */
-    THIRD("c3b18df4");
+    THIRD("c3b18df4"),
+
+    /** 0.4: Cassandra's schema up to V019; standbys; shared backups. */
+    FOURTH("5b962885");
 
     private static final Path BUILD = Path.of("standalone", "src", "test", "past", "build");
 

@@ -61,6 +61,24 @@ final class ShownMail {
         return lines;
     }
 
+    /**
+     * What every copy of an account keeps: its mailboxes, and their messages with UIDs and flags.
+     * Mod-sequences and UIDNEXT may leap in a copy.
+     */
+    static List<String> messagesOf(InetSocketAddress server, String login) {
+        try (ImapClient client = PastMail.logIn(server, login)) {
+            var shown = new ShownMail(client);
+            for (String mailbox : shown.mailboxes()) {
+                shown.lines.add("mailbox " + mailbox);
+                client.command("EXAMINE " + mailbox).orThrow();
+                shown.show("UID FETCH 1:* (FLAGS INTERNALDATE EMAILID THREADID)");
+                shown.show("UID SEARCH TEXT \"harbour\"");
+                shown.octets();
+            }
+            return shown.lines;
+        }
+    }
+
     private static List<String> of(InetSocketAddress server, String login) {
         try (ImapClient client = PastMail.logIn(server, login)) {
             client.command("ENABLE QRESYNC").orThrow();
@@ -72,6 +90,13 @@ final class ShownMail {
     }
 
     private void account() {
+        List<String> mailboxes = mailboxes();
+        show("LIST (SUBSCRIBED) \"\" *");
+        show("GETQUOTAROOT INBOX");
+        mailboxes.forEach(this::mailbox);
+    }
+
+    private List<String> mailboxes() {
         List<String> mailboxes = new ArrayList<>();
         for (ResponseLine line : show("LIST \"\" * RETURN (SUBSCRIBED CHILDREN SPECIAL-USE)")) {
             Matcher listed = LISTED.matcher(line.text());
@@ -79,15 +104,17 @@ final class ShownMail {
                 mailboxes.add(listed.group(1));
             }
         }
-        show("LIST (SUBSCRIBED) \"\" *");
-        show("GETQUOTAROOT INBOX");
-        mailboxes.forEach(this::mailbox);
+        return mailboxes;
     }
 
     private void mailbox(String name) {
         show("STATUS " + name + " (MESSAGES UNSEEN DELETED SIZE)");
         show("EXAMINE " + name);
         MESSAGE_COMMANDS.forEach(this::show);
+        octets();
+    }
+
+    private void octets() {
         lines.add(OCTETS);
         client.command(OCTETS)
                 .orThrow()

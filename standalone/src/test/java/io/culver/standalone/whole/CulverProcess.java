@@ -73,8 +73,18 @@ public final class CulverProcess implements AutoCloseable {
     }
 
     /** Runs a command that must succeed, and returns its output. */
-    static String run(String... arguments) throws IOException, InterruptedException {
-        try (CulverProcess command = launch(List.of("-Xmx256m"), arguments)) {
+    public static String run(String... arguments) throws IOException, InterruptedException {
+        return outputOf(launch(List.of("-Xmx256m"), arguments));
+    }
+
+    /** The same with the program of another checkout. */
+    public static String runIn(Path checkout, String... arguments)
+            throws IOException, InterruptedException {
+        return outputOf(launchIn(checkout, arguments));
+    }
+
+    private static String outputOf(CulverProcess command) throws InterruptedException {
+        try (command) {
             command.ended.await();
             assertEquals(0, command.exit(), command::output);
             return command.output();
@@ -109,11 +119,15 @@ public final class CulverProcess implements AutoCloseable {
     /** Starts the program of another checkout, and waits until it prints {@code ready}. */
     public static CulverProcess startIn(Path checkout, String... arguments)
             throws IOException, InterruptedException {
+        return launchIn(checkout, arguments).awaitReady();
+    }
+
+    private static CulverProcess launchIn(Path checkout, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(checkout.resolve("culver").toString()));
         command.addAll(List.of(arguments));
         var program = new ProcessBuilder(command);
         program.environment().put("CULVER_JAVA_OPTS", "-Xmx512m " + Compilers.OPTION);
-        return launch(program).awaitReady();
+        return launch(program);
     }
 
     CulverProcess awaitReady() throws InterruptedException {

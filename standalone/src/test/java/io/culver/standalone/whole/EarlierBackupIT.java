@@ -14,22 +14,25 @@ import io.culver.testkit.proof.Proof;
 import io.culver.testkit.proof.ProofGroup;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** The last release stores mail in Cassandra and takes a backup. This version restores it. */
-@Proof(group = ProofGroup.VERSIONS, minutes = 6)
+/** An earlier version stores mail in Cassandra and takes a backup. This version restores it. */
+@Proof(group = ProofGroup.BACKUPS, minutes = 11)
 class EarlierBackupIT {
     private final int port = CulverProcess.freePort();
     @TempDir private Path folder;
 
-    @Test
-    void itsMailComesBackWhole() throws Exception {
-        Path earlier = EarlierVersion.last().checkout();
+    @ParameterizedTest
+    @CsvSource({"THIRD, false", "FOURTH, false", "FOURTH, true"})
+    void itsMailComesBackWhole(EarlierVersion version, boolean isShared) throws Exception {
+        Path earlier = version.checkout();
         var programs = new OperatorPrograms(folder.resolve("programs"));
         var setting =
                 new NodeSetting(CommitLogSync.BATCH, Map.of(), NodeSetting.BRIEF)
@@ -37,6 +40,7 @@ class EarlierBackupIT {
         try (CassandraProcess node = CassandraNode.ring(1, _ -> setting).getFirst()) {
             programs.reach(List.of(node));
             programs.loadInto(node);
+            String on = "--on=" + programs.bin() + "/ssh {}";
             String backup = folder.resolve("backup").toString();
             String config = config("earlier", node);
             List<String> mail;
@@ -49,18 +53,12 @@ class EarlierBackupIT {
                             "--password=" + CulverProcess.PASSWORD)) {
                 fill();
                 mail = mail();
-                Process taking =
-                        new ProcessBuilder(
-                                        earlier + "/culver",
-                                        "backup",
-                                        config,
-                                        "--on=" + programs.bin() + "/ssh {}",
-                                        backup)
-                                .redirectErrorStream(true)
-                                .start();
-                String said =
-                        new String(taking.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-                assertEquals(0, taking.waitFor(), said);
+                if (isShared) {
+                    CulverProcess.runIn(earlier, "backup", config, on, "--shared", backup);
+                    backup = onlyBackupIn(Path.of(backup)).toString();
+                } else {
+                    CulverProcess.runIn(earlier, "backup", config, on, backup);
+                }
             }
 
             String restored = config("restored", node);
@@ -78,6 +76,13 @@ class EarlierBackupIT {
                         "--content",
                         "--data=" + folder.resolve("restored"));
             }
+        }
+    }
+
+    /** Shared backups are in directories that are named by their time. */
+    private static Path onlyBackupIn(Path shared) throws IOException {
+        try (DirectoryStream<Path> backups = Files.newDirectoryStream(shared, "*-*-*T*Z")) {
+            return backups.iterator().next();
         }
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Nodes of earlier versions use, verify and checkpoint a log whose entries record sessions. */
-@Proof(group = ProofGroup.VERSIONS, minutes = 8)
+@Proof(group = ProofGroup.MIXED, minutes = 11)
 class EarlierNodesReadSessionsIT {
     private static final LoginName ALICE = new LoginName(CulverProcess.ACCOUNT);
     private static final String NEW = " \\[login \\p{XDigit}{8} password 127.0.0.1 \"name=New\"]";
@@ -63,7 +63,9 @@ class EarlierNodesReadSessionsIT {
                 try (var administration = administration(oldNode)) {
                     // Nodes before 0.3 do not show sessions.
                     String session =
-                            version == EarlierVersion.THIRD ? byEarlierFrontEnd(version) : "";
+                            version.compareTo(EarlierVersion.THIRD) >= 0
+                                    ? byEarlierFrontEnd(version)
+                                    : "";
                     assertLinesMatch(
                             List.of(">> earlier changes >>", ".* create \"x3\" 0" + session),
                             history(administration));
@@ -96,7 +98,7 @@ class EarlierNodesReadSessionsIT {
         return switch (version) {
             case FIRST -> "";
             case SECOND -> " \\[login \\p{XDigit}{8} password -]";
-            case THIRD -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
+            case THIRD, FOURTH -> " \\[login \\p{XDigit}{8} password 127.0.0.1]";
         };
     }
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /**
  * What an earlier node would misread is refused while it runs. Each node has a store of its own.
  */
-@Proof(group = ProofGroup.VERSIONS, minutes = 10)
+@Proof(group = ProofGroup.OLDEST, minutes = 13)
 @Timeout(900)
 class OldestVersionIT {
     /** Commands with the release that each needs. */
@@ -80,6 +80,14 @@ class OldestVersionIT {
                                         earlier,
                                         later,
                                         CulverProcess.freePort()));
+    }
+
+    /** For the earlier node, with only the keys that each version knows. */
+    private String plainConfig() throws IOException {
+        String text =
+                "culver: {store: memory, warm-up: false, data: \"%s\", mailbox: {port: %d, target: \"127.0.0.1:%2$d\"}, search: {target: \"127.0.0.1:%d\"}}"
+                        .formatted(folder.resolve("earlier"), earlier, CulverProcess.freePort());
+        return "--config=" + Files.writeString(folder.resolve("plain.yml"), text);
     }
 
     private String culver(String node, String command) {
@@ -140,35 +148,26 @@ class OldestVersionIT {
     @EnumSource
     void eachCommandWaitsForTheReleaseThatUnderstandsIt(EarlierVersion version) throws Exception {
         Path script = Files.writeString(folder.resolve("script"), "keep;\n");
-        Path plain =
-                Files.writeString(
-                        folder.resolve("plain.yml"),
-                        "culver: {store: memory, warm-up: false, data: \"%s\", mailbox: {port: %d, target: \"127.0.0.1:%2$d\"}, search: {target: \"127.0.0.1:%d\"}}"
-                                .formatted(
-                                        folder.resolve("earlier"),
-                                        earlier,
-                                        CulverProcess.freePort()));
         String runs =
                 switch (version) {
                     case FIRST -> "0.1";
                     case SECOND -> "0.2";
                     case THIRD -> "0.3";
+                    case FOURTH -> "0.4";
                 };
+        String shown = version == EarlierVersion.FOURTH ? "0.4.0" : "before 0.4";
         String refusal =
                 "must wait until mailbox node 127.0.0.1:%d is upgraded: it runs %s"
                         .formatted(earlier, runs);
         try (CulverProcess _ =
                         CulverProcess.startIn(
-                                version.checkout(),
-                                "serve",
-                                "--role=mailbox",
-                                "--config=" + plain);
+                                version.checkout(), "serve", "--role=mailbox", plainConfig());
                 CulverProcess _ =
                         CulverProcess.start("serve", "--role=mailbox", config("later", later));
                 AdministrationClient client = AdministrationClient.open(folder.resolve("later"))) {
             Eventually.eventually(() ->
                     culver("later", "cluster status")
-                            .contains("127.0.0.1:%d: before 0.4".formatted(earlier)));
+                            .contains("127.0.0.1:%d: %s".formatted(earlier, shown)));
             for (String line : NEEDS.replace("SCRIPT", script.toString()).lines().toList()) {
                 String[] row = line.split(" ", 2);
                 if (row[0].compareTo(runs) > 0) {
