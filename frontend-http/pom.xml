@@ -96,6 +96,36 @@
           </execution>
         </executions>
       </plugin>
+      <!-- jte writes all its sources anew. Unchanged ones get their dates back, or each build would compile this module and all after it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>dates</id>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <phase>process-sources</phase>
+            <configuration>
+              <target>
+                <property location="${project.build.directory}/generated-sources/jte" name="generated"/>
+                <property location="${project.build.directory}/jte-before" name="before"/>
+                <copy overwrite="true" preservelastmodified="true" todir="${before}">
+                  <fileset dir="${generated}">
+                    <different targetdir="${before}"/>
+                  </fileset>
+                </copy>
+                <copy overwrite="true" preservelastmodified="true" todir="${generated}">
+                  <fileset dir="${before}">
+                    <present targetdir="${generated}"/>
+                  </fileset>
+                </copy>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <!-- Micronaut finds SiteFilter by the classes that its processor generates. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
