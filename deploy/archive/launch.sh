@@ -96,15 +96,16 @@ train() {
     rm -f "$cache.$trainer".* "$claim"
 }
 
-# Servers and commands may start at any time, so records get their names only when they are whole.
+# Servers and commands may start at any time, so records get their names only when they are whole. With -Xrs, Ctrl-C
+# ends the run at once; otherwise the JVM would first write its record, for a minute.
 training_run() {
     seconds=$1
     shift
     part=$cache.$trainer
     # shellcheck disable=SC2086 # the options are words
-    "$@" "$java" $always ${natives:+"-Djava.library.path=$natives"} "-XX:AOTCacheOutput=$part.server" \
+    "$@" "$java" $always ${natives:+"-Djava.library.path=$natives"} -Xrs "-XX:AOTCacheOutput=$part.server" \
         -cp "$jar" io.culver.standalone.TrainingRun "$seconds" \
-        "$java" $always ${natives:+"-Djava.library.path=$natives"} $short "-XX:AOTCacheOutput=$part.commands" \
+        "$java" $always ${natives:+"-Djava.library.path=$natives"} $short -Xrs "-XX:AOTCacheOutput=$part.commands" \
         -cp "$jar" io.culver.standalone.TrainingCommands \
         >/dev/null 2>&1 && mv -f "$part.commands" "$cache.commands" && mv -f "$part.server" "$cache"
 }
