@@ -13,8 +13,8 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /**
- * Prints what failed tests have logged, as the build writes the logs of all tests to files. It is
- * run as source, so it can use nothing but the JDK.
+ * Prints why tests have failed and what they have logged, as the build writes the logs of all tests
+ * to files. It is run as source, so it can use nothing but the JDK.
  */
 public final class FailedTests {
     /** A longer log loses its beginning. */
@@ -74,16 +74,25 @@ public final class FailedTests {
                         .map(stream -> test.getElementsByTagName(stream).item(0).getTextContent())
                         .flatMap(String::lines)
                         .toList();
-        if (log.isEmpty()) {
-            return List.of(name + " failed, and logged nothing");
-        }
-        List<String> lines = new ArrayList<>(List.of(name + " failed, and logged:"));
+        List<String> lines = new ArrayList<>(List.of(name + " failed: " + reason(test)));
         int omitted = Math.max(0, log.size() - LINES);
         if (omitted > 0) {
             lines.add("    (" + omitted + " earlier lines are in " + report + ")");
         }
         log.subList(omitted, log.size()).forEach(line -> lines.add("    " + line));
         return lines;
+    }
+
+    /** The first line of the failure's message, or else its class. */
+    private static String reason(Element test) {
+        var failure =
+                (Element)
+                        test.getElementsByTagName(has(test, "failure") ? "failure" : "error")
+                                .item(0);
+        return failure.getAttribute("message")
+                .lines()
+                .findFirst()
+                .orElse(failure.getAttribute("type"));
     }
 
     private static boolean has(Element test, String tag) {

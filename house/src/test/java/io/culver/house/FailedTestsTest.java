@@ -18,30 +18,30 @@ class FailedTestsTest {
         write(
                 """
                 <testcase classname='A' name='passes'><system-out>noise</system-out></testcase>
-                <testcase classname='A' name='fails'><failure/>
+                <testcase classname='A' name='fails'><failure message='wrong'/>
                   <system-out>first\nsecond</system-out><system-err>third</system-err></testcase>
-                <testcase classname='A' name='throws'><error/></testcase>
+                <testcase classname='A' name='throws'><error type='Bug'/></testcase>
                 """);
 
         assertEquals(
                 List.of(
-                        "A.fails failed, and logged:",
+                        "A.fails failed: wrong",
                         "    first",
                         "    second",
                         "    third",
-                        "A.throws failed, and logged nothing"),
+                        "A.throws failed: Bug"),
                 FailedTests.logs(reports));
     }
 
     @Test
     void keepsTheEndOfALongLog() throws IOException {
         write(
-                "<testcase classname='A' name='fails'><failure/><system-out>%s</system-out></testcase>"
+                "<testcase classname='A' name='fails'><failure message='wrong'/><system-out>%s</system-out></testcase>"
                         .formatted("early\n".repeat(5) + "late\n".repeat(FailedTests.LINES)));
 
         assertLinesMatch(
                 List.of(
-                        "A.fails failed, and logged:",
+                        "A.fails failed: wrong",
                         "    \\(5 earlier lines are in .*TEST-A.xml\\)",
                         "    late",
                         ">> " + (FailedTests.LINES - 1) + " >>"),
