@@ -11,7 +11,7 @@
 
   <artifactId>culver-format</artifactId>
   <packaging>pom</packaging>
-  <description>Checks the format of all modules as the build begins. It is in the root because Spotless reads only below its module.</description>
+  <description>With -Plint, checks the format of all modules as the build begins. It is in the root because Spotless reads only below its module.</description>
 
   <dependencies>
     <!-- The house rules fail sooner, so they come first. -->
@@ -34,7 +34,7 @@
             <goals>
               <goal>check</goal>
             </goals>
-            <phase>process-sources</phase>
+            <phase>${culver.format.phase}</phase>
             <configuration>
               <java>
                 <includes>

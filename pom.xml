@@ -50,6 +50,7 @@
     <excludedGroups>slow,proof</excludedGroups>
     <skipITs>true</skipITs>
     <culver.packages.phase>none</culver.packages.phase>
+    <culver.format.phase>none</culver.format.phase>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -1057,9 +1058,12 @@
         <culver.packages.phase>package</culver.packages.phase>
       </properties>
     </profile>
-    <!-- ./mvnw -Plint test-compile checks code and dependencies. -->
+    <!-- ./mvnw -Plint test-compile checks format, code and dependencies. -->
     <profile>
       <id>lint</id>
+      <properties>
+        <culver.format.phase>process-sources</culver.format.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -25,10 +25,11 @@ culver_shorten() {
     done
 }
 
+# The tools have only slow tests, and would be compiled last, on one core.
 culver_verify() {
     rm -rf "$culver_root"/*/target/surefire-reports "$culver_root/target/verify.passed"
     {
-        CULVER_MVNW_IS_INNER=1 sh "$0" -B -ntp -Dmaven.test.redirectTestOutputToFile=true "$@" 2>&1 &&
+        CULVER_MVNW_IS_INNER=1 sh "$0" -B -ntp -pl '!perf,!faults' -Dmaven.test.redirectTestOutputToFile=true "$@" 2>&1 &&
             mkdir -p "$culver_root/target" && : >"$culver_root/target/verify.passed"
     } | culver_shorten 3>"$culver_root/target/builds/verify.log"
     if ! rm "$culver_root/target/verify.passed" 2>/dev/null; then
@@ -36,7 +37,7 @@ culver_verify() {
         echo "The whole output of Maven is in target/builds/verify.log."
         return 1
     fi
-    echo 'Left out: linters, packages, slow and integration tests (./mvnw -Plint,slow verify), and the proofs (.ci/run all).'
+    echo 'Left out: format, linters, packages, tools, slow and integration tests (./mvnw -Plint,slow verify), and the proofs (.ci/run all).'
 }
 
 # Maven runs in a second ./mvnw, which gets here, too.

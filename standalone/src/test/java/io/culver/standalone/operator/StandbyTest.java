@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two whole servers, with the commands that operators type. */
+@Tag("slow")
 class StandbyTest {
     private static final String ADA = "ada@example.org";
     private static final String BOB = "bob@example.org";
@@ -195,7 +196,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void aThreadContinuesAtTheOtherSite() throws IOException {
         reply(first, 1);
         pair();
@@ -245,7 +245,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void givesBackWhatTheOwnerOfThePrimaryHasDestroyed() throws IOException {
         append(first, BOB, "his");
         pair();
@@ -292,7 +291,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void erasesAPersonOnlyAfterThePrimaryHas() throws IOException {
         pair();
         String export =
@@ -307,7 +305,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void refusesWrongInvitationsAndStores() throws IOException {
         Site third = open(Clock.systemUTC());
         String revoked = first.invite();
@@ -347,7 +344,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void namesWhatItHasNoKeyFor() throws IOException {
         first.restart(keys("a"));
         first.must("account app-password add " + ADA + " phone");
@@ -365,7 +361,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void keepsWhatARestoredPrimaryHasLost() throws IOException {
         pair();
         first.must("backup " + folder.resolve("backup"));
@@ -392,7 +387,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void noticesThatItsOwnDiskWasRolledBack() throws IOException {
         pair();
         Path earlier = second.snapshot(folder.resolve("snapshot"));
@@ -408,7 +402,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void rehearsalOnABackupDisturbsNeitherSite() throws IOException {
         pair();
         second.must("backup " + folder.resolve("backup"));
@@ -423,7 +416,6 @@ class StandbyTest {
     }
 
     @Test
-    @Tag("slow")
     void onlyThePrimarySendsEventsAndNoneIsLost() throws IOException {
         try (var receiver = new Ledger()) {
             receiver.setAway(true);

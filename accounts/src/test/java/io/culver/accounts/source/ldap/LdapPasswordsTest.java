@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Passwords that an LDAP directory knows, and what its users may be called. */
+@Tag("slow")
 class LdapPasswordsTest {
     private static final Secret RIGHT = Secret.of("secret");
 
@@ -254,7 +255,6 @@ class LdapPasswordsTest {
 
     /** The server still accepts connections, and the pools have some to it. */
     @Test
-    @Tag("slow")
     void avoidsAServerThatHangsWhileAnotherResponds() throws Exception {
         var requests = new AtomicInteger();
         var answers = new Semaphore(0);
@@ -286,7 +286,6 @@ class LdapPasswordsTest {
     }
 
     @Test
-    @Tag("slow")
     void avoidsAServerThatHangsBeforeItsHandshake() throws IOException {
         directory.add("1", "ada");
         try (var mute = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

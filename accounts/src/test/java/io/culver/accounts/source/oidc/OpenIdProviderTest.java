@@ -29,9 +29,11 @@ import java.util.Optional;
 import java.util.Set;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tokens of a provider that speaks OpenID Connect, good and bad. */
+@Tag("slow")
 class OpenIdProviderTest {
     private static final Map<String, Object> ADA = Map.of("username", "Ada@example.org");
     private static final ExternalUser USER =
