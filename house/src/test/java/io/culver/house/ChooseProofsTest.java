@@ -36,7 +36,7 @@ class ChooseProofsTest {
 
     @Test
     void withoutAChangeOnlyTheTurnCounts() throws IOException, InterruptedException {
-        assertLinesMatch(List.of(ALWAYS, TURN, "note Files .*: 0"), shell(0, ".ci/choose"));
+        assertLinesMatch(List.of(ALWAYS, "note Files .*: 0", TURN), shell(0, ".ci/choose"));
     }
 
     @Test
@@ -46,16 +46,20 @@ class ChooseProofsTest {
         write("README.md", "");
         shell(0, COMMIT);
         assertLinesMatch(
-                List.of(ALWAYS, TURN, "note Files .*: 2", "run standby: changed files: 1"),
+                List.of(
+                        ALWAYS,
+                        "note Files .*: 2",
+                        "run standby: changed files: 1",
+                        "skip clients: its turn"),
                 shell(0, ".ci/choose"));
 
         write(".ci/group", "large");
         shell(0, COMMIT);
         assertLinesMatch(
-                List.of(ALWAYS, "run large: its turn", "note Files .*: 0"), shell(0, ".ci/choose"));
+                List.of(ALWAYS, "note Files .*: 0", "run large: its turn"), shell(0, ".ci/choose"));
         assertEquals(
                 "run standby: changed files: 1",
-                shell(0, "CULVER_CI_BASE=HEAD~3 .ci/choose").getLast());
+                shell(0, "CULVER_CI_BASE=HEAD~3 .ci/choose").get(2));
     }
 
     @Test
@@ -69,18 +73,18 @@ class ChooseProofsTest {
         assertLinesMatch(
                 List.of(
                         ALWAYS,
-                        TURN,
                         "note Files .*: 5",
                         "run backups: changed files: 2",
                         "skip standby: changed files: 1",
-                        "skip http: changed files: 1"),
+                        "skip http: changed files: 1",
+                        "skip clients: changed files: 1"),
                 shell(0, ".ci/choose"));
     }
 
     @Test
     void saysThatTheHistoryIsMissing() throws IOException, InterruptedException {
         assertEquals(
-                List.of(ALWAYS, TURN, "note Without Git's whole history, no change chooses proofs"),
+                List.of(ALWAYS, "note Without Git's whole history, no change chooses proofs", TURN),
                 shell(0, "git clone -q --depth=1 \"file://$PWD\" shallow && shallow/.ci/choose"));
     }
 
