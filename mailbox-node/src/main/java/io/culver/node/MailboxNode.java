@@ -154,7 +154,11 @@ public final class MailboxNode implements AutoCloseable {
                 Optional.empty(),
                 Optional.empty(),
                 new SiteStore(
-                        core.mail().store(), core.config(), settings.site().history(), core.node()),
+                        core.mail().store(),
+                        NodeCatalogue.ALL,
+                        core.config(),
+                        settings.site().history(),
+                        core.node()),
                 settings,
                 process);
     }
@@ -236,6 +240,7 @@ public final class MailboxNode implements AutoCloseable {
         var site =
                 new SiteStore(
                         renewals.map(Renewals::guarded).orElse(store),
+                        NodeCatalogue.ALL,
                         config,
                         settings.site().history(),
                         node);

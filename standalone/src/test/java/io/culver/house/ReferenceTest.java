@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The reference of commands and keys is what the program says. With {@code -Dreference=rewrite},
- * this test writes the pages.
+ * The reference of commands, keys and stored rows is what the program says. With {@code
+ * -Dreference=rewrite}, this test writes the pages.
  */
 class ReferenceTest {
     private static final boolean REWRITES = "rewrite".equals(System.getProperty("reference"));
@@ -56,6 +56,14 @@ class ReferenceTest {
                         file.startsWith(groups)
                                 && !pages.containsKey(String.valueOf(file.getFileName())));
         assertEquals(List.of(), leftOver, "these pages describe no command");
+    }
+
+    @Test
+    void hasEveryTableAndSectionAsItIsDeclared() throws IOException {
+        for (String name : List.of("data-model.md", "bounds.md")) {
+            Path page = tree.root().resolve("docs/internals").resolve(name);
+            assertCurrent(page, filled(page, CatalogueReference::part));
+        }
     }
 
     /** The page with each generated part made anew from the name in its marker. */

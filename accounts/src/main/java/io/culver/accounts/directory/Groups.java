@@ -2,6 +2,7 @@ package io.culver.accounts.directory;
 
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.NameList;
@@ -238,12 +239,13 @@ public final class Groups {
 
     /** Those of {@link #everyName} that are indexed. */
     public NameList index() {
-        return new NameList(registry, "groups", SECTIONS);
+        return new NameList(registry, AccountSections.GROUPS::at, SECTIONS);
     }
 
     /** The same for the names with this domain, or without any. */
     public NameList indexOf(Optional<DomainName> domain) {
-        return new NameList(registry, "groups-of @" + domain.map(DomainName::value).orElse(""), 1);
+        String name = domain.map(DomainName::value).orElse("");
+        return new NameList(registry, _ -> AccountSections.GROUPS_OF.at(name), 1);
     }
 
     private void addToIndex(GroupName group) {

@@ -7,6 +7,7 @@ import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.limits.RecordedNameLimits;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
@@ -43,8 +44,12 @@ import org.slf4j.LoggerFactory;
 public final class LoginsByAccountId {
     private static final Logger log = LoggerFactory.getLogger(LoginsByAccountId.class);
 
-    /** Exists once names are recorded. The sections of the records begin with its section. */
-    private static final Row IN_USE = new Row("names", "in-use", Octets.wrap(new byte[] {1}));
+    /** Exists once names are recorded. */
+    private static final Row IN_USE =
+            new Row(
+                    AccountSections.NAMES_IN_USE.at().text(),
+                    "in-use",
+                    Octets.wrap(new byte[] {1}));
 
     private final Registry registry;
     private final AccountDirectory directory;
@@ -253,9 +258,7 @@ public final class LoginsByAccountId {
     }
 
     private static String section(AccountId account) {
-        return IN_USE.section()
-                + "/"
-                + Math.floorMod(account.value().getLeastSignificantBits(), DirectorySlice.COUNT);
+        return AccountSections.NAMES.of(account).text();
     }
 
     private Instant now() {

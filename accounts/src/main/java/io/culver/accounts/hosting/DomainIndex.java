@@ -3,6 +3,7 @@ package io.culver.accounts.hosting;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.limits.DomainLimits;
 import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
@@ -30,7 +31,7 @@ import java.util.stream.Stream;
  * names that no account has, which readers skip. Thread-safe.
  */
 public final class DomainIndex {
-    private static final String SECTION = "domain-index";
+    private static final String SECTION = AccountSections.DOMAIN_INDEX.at().text();
     private static final String STATE = "state";
 
     /**
@@ -173,7 +174,7 @@ public final class DomainIndex {
     }
 
     private static String section(DomainName domain, int number) {
-        return "domain-names " + number + " " + domain;
+        return AccountSections.DOMAIN_NAMES.at(number, domain).text();
     }
 
     /**

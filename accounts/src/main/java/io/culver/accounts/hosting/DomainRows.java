@@ -5,6 +5,7 @@ import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.accounts.hosting.ledger.Membership;
 import io.culver.accounts.limits.AccountLimit;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
@@ -19,7 +20,7 @@ final class DomainRows {
     /**
      * Has the name of each domain. Ledgers have sections of their own, so that they do not compete.
      */
-    private static final String NAMES = "domains";
+    private static final String NAMES = AccountSections.DOMAINS.at().text();
 
     private static final String LEDGER = "ledger";
 
@@ -56,7 +57,7 @@ final class DomainRows {
     }
 
     private static String section(DomainName domain) {
-        return "domain " + domain;
+        return AccountSections.LEDGER.at(domain).text();
     }
 
     void addName(DomainName domain) {
@@ -120,6 +121,6 @@ final class DomainRows {
     }
 
     private static String section(AccountId account) {
-        return "domain-member " + account;
+        return AccountSections.MEMBER.of(account).text();
     }
 }

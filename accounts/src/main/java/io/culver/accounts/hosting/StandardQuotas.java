@@ -3,6 +3,7 @@ package io.culver.accounts.hosting;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.culver.accounts.limits.DomainLimits;
+import io.culver.accounts.store.AccountSections;
 import io.culver.accounts.store.Registry;
 import io.culver.model.AccountId;
 import io.culver.model.DomainName;
@@ -27,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class StandardQuotas {
     private static final Logger log = LoggerFactory.getLogger(StandardQuotas.class);
-    private static final String SECTION = "domain-quotas";
+    private static final String SECTION = AccountSections.QUOTAS.at().text();
     private static final String GENERATION = "generation";
 
     private final Registry registry;

@@ -1,6 +1,7 @@
 package io.culver.accounts.store;
 
 import io.culver.model.Octets;
+import io.culver.storage.catalogue.SectionName;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
  *
  * @param sections their number, which must never change
  */
-public record NameList(Registry registry, String title, int sections) {
+public record NameList(Registry registry, IntFunction<SectionName> sectionAt, int sections) {
     /** The order of the names. */
     public static final Comparator<String> ORDER =
             Comparator.comparing(
@@ -40,7 +42,7 @@ public record NameList(Registry registry, String title, int sections) {
     }
 
     private String section(int number) {
-        return title + " " + number;
+        return sectionAt.apply(number).text();
     }
 
     /** The names after this one. Reads as they are needed. */

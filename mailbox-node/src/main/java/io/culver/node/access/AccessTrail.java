@@ -116,6 +116,6 @@ public final class AccessTrail {
 
     /** In 4,096 sections, by the beginning of the random id. */
     private Table<Steps> table(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("access-", account), Steps.class);
+        return new Table<>(registry, AccessSections.TRAIL.of(account), Steps.class);
     }
 }

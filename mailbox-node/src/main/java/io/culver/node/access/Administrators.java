@@ -36,8 +36,8 @@ public final class Administrators {
     Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
         this.registry = registry;
         this.index = new ListIndex("administrator-index", registry, peers, this::fillIndex);
-        this.rows = new Table<>(registry, "administrator", Administrator.class);
-        this.links = new Table<>(registry, "administrator-account", Link.class);
+        this.rows = new Table<>(registry, AccessSections.ADMINISTRATORS.at(), Administrator.class);
+        this.links = new Table<>(registry, AccessSections.LINKED_ACCOUNTS.at(), Link.class);
         this.clock = clock;
         this.random = random;
     }
@@ -140,7 +140,7 @@ public final class Administrators {
 
     /** It may have more than these, so their rows decide. */
     private NameList indexOf(DomainName domain) {
-        return new NameList(registry, "administrators-of @" + domain, 1);
+        return new NameList(registry, _ -> AccessSections.ADMINISTRATORS_OF.at(domain), 1);
     }
 
     /**

@@ -183,7 +183,7 @@ public final class ConsoleLogins {
     }
 
     private Table<Login> of(String holder) {
-        return new Table<>(registry, "console/" + holder, Login.class);
+        return new Table<>(registry, AccessSections.CONSOLE.at(holder), Login.class);
     }
 
     private static String holder(Token token) {

@@ -73,6 +73,7 @@ public record LoginLinks(Registry registry, Clock clock, RandomGenerator random)
     }
 
     private Table<Link> table(String account) {
-        return new Table<>(registry, "login-link-" + account.substring(0, 3), Link.class);
+        return new Table<>(
+                registry, AccessSections.LOGIN_LINKS.at(account.substring(0, 3)), Link.class);
     }
 }

@@ -4,6 +4,7 @@ import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import java.time.Duration;
@@ -32,7 +33,8 @@ public final class ListIndex {
         this.registry = registry;
         this.peers = peers;
         this.filling = filling;
-        complete = new Registry.Row("store", name, Octets.wrap(new byte[] {1}));
+        complete =
+                new Registry.Row(CoreSections.STORE.at().text(), name, Octets.wrap(new byte[] {1}));
     }
 
     /** If not, callers read the whole list. */

@@ -3,6 +3,8 @@ package io.culver.node.api;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.peer.Peers;
 import io.culver.model.Release;
+import io.culver.storage.catalogue.Section;
+import io.culver.storage.catalogue.SectionName;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -15,14 +17,14 @@ import java.util.stream.Stream;
  * @param tables opens a section
  */
 public record SlicedTable<T extends Record>(
-        String section, Function<String, Table<T>> tables, Peers peers) {
+        Section sliced, Section earlier, Function<SectionName, Table<T>> tables, Peers peers) {
     public Table<T> slice(DirectorySlice slice) {
-        return tables.apply(section + "/" + slice.index());
+        return tables.apply(sliced.at(slice.index()));
     }
 
     /** The section of version 0.3. */
     public Table<T> unsliced() {
-        return tables.apply(section);
+        return tables.apply(earlier.at());
     }
 
     private Table<T> sliceOf(String name) {

@@ -3,10 +3,11 @@ package io.culver.node.api;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.peer.StoredSecrets;
-import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.catalogue.Section;
+import io.culver.storage.catalogue.SectionName;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -48,33 +49,28 @@ public final class Table<T extends Record> {
     /**
      * @param type a public record whose fields have the types that results can have
      */
-    public Table(Registry registry, String section, Class<T> type) {
+    public Table(Registry registry, SectionName section, Class<T> type) {
         this(registry, section, type, StoredSecrets.NONE, _ -> false);
     }
 
     /** A table whose rows are sealed if they have a secret. */
     public Table(
             Registry registry,
-            String section,
+            SectionName section,
             Class<T> type,
             StoredSecrets secrets,
             Predicate<T> hasSecret) {
         this.secrets = secrets;
         this.hasSecret = hasSecret;
         this.registry = registry;
-        this.section = section;
+        this.section = section.text();
         this.type = type;
     }
 
-    /** The section that has an account's row, one of 4,096. */
-    public static String sectionOf(String prefix, AccountId account) {
-        return prefix + account.toString().substring(0, 3);
-    }
-
-    /** Divides the results of {@link #sectionOf} among the slices. */
-    public static Stream<String> sectionsOf(String prefix, DirectorySlice slice) {
+    /** Divides the 4,096 sections of a form with {@code XYZ} among the slices. */
+    public static Stream<SectionName> sectionsOf(Section kind, DirectorySlice slice) {
         return IntStream.iterate(slice.index(), it -> it < 4_096, it -> it + DirectorySlice.COUNT)
-                .mapToObj(it -> prefix + HexFormat.of().toHexDigits(it, 3));
+                .mapToObj(it -> kind.at(HexFormat.of().toHexDigits(it, 3)));
     }
 
     public Optional<T> find(String name) {

@@ -107,6 +107,8 @@ public record AttentionTopic(
 
     private Table<Alarms> table(Optional<DomainName> domain) {
         return new Table<>(
-                registry, "alarms @" + domain.map(DomainName::value).orElse(""), Alarms.class);
+                registry,
+                AttentionSections.ALARMS.at(domain.map(DomainName::value).orElse("")),
+                Alarms.class);
     }
 }

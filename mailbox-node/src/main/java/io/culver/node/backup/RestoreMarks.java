@@ -1,6 +1,7 @@
 package io.culver.node.backup;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.node.api.Table;
@@ -37,7 +38,7 @@ public final class RestoreMarks {
 
     RestoreMarks(Registry registry) {
         this.registry = registry;
-        restores = new Table<>(registry, "store", Restore.class);
+        restores = new Table<>(registry, CoreSections.STORE.at(), Restore.class);
     }
 
     Optional<Restore> restore() {
@@ -91,6 +92,6 @@ public final class RestoreMarks {
     }
 
     private Table<Mark> table(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("restored-", account), Mark.class);
+        return new Table<>(registry, BackupSections.RESTORED.of(account), Mark.class);
     }
 }

@@ -94,6 +94,6 @@ public record Brands(Registry registry) {
     }
 
     private <T extends Record> Table<T> table(DomainName domain, Class<T> type) {
-        return new Table<>(registry, "domain-brand @" + domain, type);
+        return new Table<>(registry, DomainSections.BRAND.at(domain), type);
     }
 }

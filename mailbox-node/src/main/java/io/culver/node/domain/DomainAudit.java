@@ -105,6 +105,6 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
 
     Journal journal(DomainName domain) {
         return new Journal(
-                new Table<>(registry, "domain-audit @" + domain, Journal.Page.class), PAGES);
+                new Table<>(registry, DomainSections.AUDIT.at(domain), Journal.Page.class), PAGES);
     }
 }

@@ -9,6 +9,7 @@ import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventCaller;
 import io.culver.node.event.feed.EventEnvironment;
 import io.culver.node.event.feed.EventLimits;
+import io.culver.node.event.feed.EventSections;
 import io.culver.node.event.feed.Receivers;
 import java.time.Duration;
 import java.util.Collections;
@@ -52,7 +53,7 @@ public final class DirectoryCalls {
         this.events = events;
         this.receivers = receivers;
         this.webhooks = webhooks;
-        listed = new NameList(node.registry(), "journal-receivers", SECTIONS);
+        listed = new NameList(node.registry(), EventSections.JOURNALS::at, SECTIONS);
         events.onAppend(this::wake);
         receivers.onRemoval(this::forget);
     }

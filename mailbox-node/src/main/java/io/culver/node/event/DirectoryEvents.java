@@ -17,6 +17,7 @@ import io.culver.node.event.DirectoryEvent.Change;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventEnvironment;
+import io.culver.node.event.feed.EventSections;
 import io.culver.node.event.feed.Feeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -96,10 +97,8 @@ public final class DirectoryEvents implements DirectoryWatcher {
     <T extends Record> Table<T> table(EventReceiver receiver, Class<T> type) {
         return new Table<>(
                 node.registry(),
-                (type == Journal.Page.class ? "journal-pages " : "journal-sent ")
-                        + receiver.number()
-                        + " "
-                        + receiver.name(),
+                (type == Journal.Page.class ? EventSections.JOURNAL : EventSections.SENT)
+                        .at(receiver.number() + " " + receiver.name()),
                 type);
     }
 

@@ -12,6 +12,7 @@ import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.Topic;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventEnvironment;
+import io.culver.node.event.feed.EventSections;
 import io.culver.node.event.feed.Feeds;
 import io.culver.node.event.feed.Receivers;
 import io.culver.node.event.position.SharedPositions;
@@ -99,7 +100,7 @@ public record EventTopic(
                 new NameRecording(core.accounts().names(), core.accounts().domains().index(), all),
                 new NameList(
                         core.accounts().store().registry(),
-                        "receiver-domains",
+                        EventSections.DOMAINS::at,
                         SECTIONS_OF_DOMAINS),
                 directory,
                 new DirectoryCalls(environment, directory, receivers, webhooks));

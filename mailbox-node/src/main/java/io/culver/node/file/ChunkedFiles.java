@@ -70,7 +70,12 @@ public final class ChunkedFiles implements StoredFiles {
 
     ChunkedFiles(
             Registry registry, Peers peers, BlobStore blobs, Clock clock, RandomGenerator random) {
-        this.rows = new SlicedTable<>("file", it -> new Table<>(registry, it, Row.class), peers);
+        this.rows =
+                new SlicedTable<>(
+                        FileSections.FILES,
+                        FileSections.EARLIER_FILES,
+                        it -> new Table<>(registry, it, Row.class),
+                        peers);
         this.registry = registry;
         this.blobs = blobs;
         this.clock = clock;
@@ -194,7 +199,7 @@ public final class ChunkedFiles implements StoredFiles {
     }
 
     private Table<Owned> listOf(String owner) {
-        return new Table<>(registry, "files-of " + owner, Owned.class);
+        return new Table<>(registry, FileSections.OWNED.at(owner), Owned.class);
     }
 
     /** The files in a caller's list, by the names of their rows. */

@@ -72,6 +72,6 @@ public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) 
     }
 
     private Table<Listing> table(AccountId user) {
-        return new Table<>(registry, Table.sectionOf("uploads-", user), Listing.class);
+        return new Table<>(registry, FileSections.UPLOADS.of(user), Listing.class);
     }
 }

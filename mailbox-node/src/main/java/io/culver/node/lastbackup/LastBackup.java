@@ -1,6 +1,7 @@
 package io.culver.node.lastbackup;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.model.MailException;
 import io.culver.node.api.Table;
 import java.time.Instant;
@@ -31,6 +32,6 @@ public record LastBackup(Instant begun) {
     }
 
     private static Table<LastBackup> table(Registry registry) {
-        return new Table<>(registry, "store", LastBackup.class);
+        return new Table<>(registry, CoreSections.STORE.at(), LastBackup.class);
     }
 }

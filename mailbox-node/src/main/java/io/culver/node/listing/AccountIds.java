@@ -2,6 +2,7 @@ package io.culver.node.listing;
 
 import io.culver.accounts.directory.LoginsByAccountId;
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -47,7 +48,7 @@ public final class AccountIds {
         this.names = names;
         this.access = access;
         this.threads = threads;
-        marks = new Table<>(registry, "store", Recorded.class);
+        marks = new Table<>(registry, CoreSections.STORE.at(), Recorded.class);
     }
 
     /**

@@ -154,17 +154,15 @@ public record People(Registry registry, HostedDomains domains) implements Direct
     }
 
     private NameList ofAll(String word) {
-        return new NameList(
-                registry,
-                "people " + word.substring(0, word.offsetByCodePoints(0, INITIALS)),
-                SECTIONS);
+        String letters = word.substring(0, word.offsetByCodePoints(0, INITIALS));
+        return new NameList(registry, part -> ListingSections.PEOPLE.at(letters, part), SECTIONS);
     }
 
     private NameList of(DomainName domain) {
-        return new NameList(registry, "people-of @" + domain, SECTIONS);
+        return new NameList(registry, part -> ListingSections.PEOPLE_OF.at(domain, part), SECTIONS);
     }
 
     private Table<Person> table(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("person-", account), Person.class);
+        return new Table<>(registry, ListingSections.PERSON.of(account), Person.class);
     }
 }

@@ -131,8 +131,6 @@ public final class NoticeTopic implements Topic {
 
     private Table<Told> table(AccountId account) {
         return new Table<>(
-                core.accounts().store().registry(),
-                Table.sectionOf("notice-", account),
-                Told.class);
+                core.accounts().store().registry(), NoticeSections.NOTICE.of(account), Told.class);
     }
 }

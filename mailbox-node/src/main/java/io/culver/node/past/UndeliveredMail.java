@@ -190,10 +190,10 @@ public record UndeliveredMail(
     }
 
     private Table<Day> days(AccountId account) {
-        return new Table<>(registry, "undelivered-to " + account, Day.class);
+        return new Table<>(registry, PastSections.UNDELIVERED.of(account), Day.class);
     }
 
     private Table<Listed> accounts(DirectorySlice slice) {
-        return new Table<>(registry, "undelivered/" + slice.index(), Listed.class);
+        return new Table<>(registry, PastSections.WITH_UNDELIVERED.at(slice.index()), Listed.class);
     }
 }

@@ -51,7 +51,7 @@ public final class Heartbeats {
     private final AtomicLong lapses = new AtomicLong();
 
     Heartbeats(Registry registry, Path data, Clock clock, RandomGenerator random) {
-        this.beats = new Table<>(registry, "task-node", Beat.class);
+        this.beats = new Table<>(registry, TaskSections.NODES.at(), Beat.class);
         this.file = data.resolve("task-node");
         this.clock = clock;
         this.random = random;

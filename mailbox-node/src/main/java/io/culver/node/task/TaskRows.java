@@ -28,7 +28,7 @@ final class TaskRows {
     TaskRows(Registry registry, StoredSecrets secrets) {
         this.secrets = secrets;
         this.registry = registry;
-        this.queue = new Table<>(registry, "task", TaskQueue.class);
+        this.queue = new Table<>(registry, TaskSections.QUEUE.at(), TaskQueue.class);
     }
 
     TaskQueue queue() {
@@ -59,7 +59,7 @@ final class TaskRows {
 
     /** Whether a section has a row, even a damaged one. */
     boolean hasRows(long section) {
-        return !registry.list("task-" + section, "", 1).isEmpty();
+        return !registry.list(TaskSections.TASKS.at(section).text(), "", 1).isEmpty();
     }
 
     /** The queue of the account with this id, or else the common one. */
@@ -88,7 +88,7 @@ final class TaskRows {
     }
 
     private Table<TaskQueue> ofAccount(String id) {
-        return new Table<>(registry, "tasks-of " + id, TaskQueue.class);
+        return new Table<>(registry, TaskSections.USER_QUEUES.at(id), TaskQueue.class);
     }
 
     static long section(long number) {
@@ -97,7 +97,11 @@ final class TaskRows {
 
     private Table<TaskRow> table(long section) {
         return new Table<>(
-                registry, "task-" + section, TaskRow.class, secrets, TaskRow::hasSecrets);
+                registry,
+                TaskSections.TASKS.at(section),
+                TaskRow.class,
+                secrets,
+                TaskRow::hasSecrets);
     }
 
     /** Sorts the newest first. */

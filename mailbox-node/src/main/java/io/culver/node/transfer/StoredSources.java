@@ -53,7 +53,8 @@ public final class StoredSources implements SourceRecords {
             OutsideAddresses addresses) {
         this(
                 new SlicedTable<>(
-                        "import-source",
+                        TransferSections.SOURCES,
+                        TransferSections.EARLIER_SOURCES,
                         it -> new Table<>(registry, it, Row.class, secrets, _ -> true),
                         secrets.peers()),
                 SourceFiles.in(data),

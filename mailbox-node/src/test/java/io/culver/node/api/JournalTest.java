@@ -2,6 +2,7 @@ package io.culver.node.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.memory.MemoryStore;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -14,7 +15,7 @@ class JournalTest {
             new Journal(
                     new Table<>(
                             MemoryStore.open().accounts().registry(),
-                            "journal",
+                            CoreSections.STORE.at(),
                             Journal.Page.class),
                     4);
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.memory.MemoryAccountStore;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -25,10 +26,10 @@ public class TableTest {
     private static final Token TOKEN = new Token("zoë", true, 17);
 
     private final Registry registry = MemoryAccountStore.open().registry();
-    private final Table<Token> table = new Table<>(registry, "token", Token.class);
+    private final Table<Token> table = new Table<>(registry, CoreSections.STORE.at(), Token.class);
 
     private Registry.Row row(String name) {
-        return registry.find("token", name).orElseThrow();
+        return registry.find("store", name).orElseThrow();
     }
 
     @Test
@@ -53,7 +54,7 @@ public class TableTest {
     @Test
     void aRowInTheWrongPlaceIsLeftOutOfListsAndCanBeDeleted() {
         Stream.of("a", "c", "d").forEach(it -> assertTrue(table.add(it, TOKEN)));
-        assertTrue(registry.add(new Registry.Row("token", "b", row("a").value())));
+        assertTrue(registry.add(new Registry.Row("store", "b", row("a").value())));
 
         assertEquals(
                 MailError.CORRUPTION,
@@ -66,7 +67,9 @@ public class TableTest {
 
     @Test
     void aRowOfALaterVersionIsNotDamaged() {
-        assertTrue(new Table<>(registry, "token", Later.class).add("a", new Later("x")));
+        assertTrue(
+                new Table<>(registry, CoreSections.STORE.at(), Later.class)
+                        .add("a", new Later("x")));
 
         assertTrue(
                 ChecksummedFrame.isNewer(

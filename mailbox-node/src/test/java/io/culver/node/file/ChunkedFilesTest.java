@@ -93,7 +93,7 @@ class ChunkedFilesTest {
     @Test
     void limitsTheFilesAndOctetsOfACaller() {
         int chunks = (int) (FileLimits.OCTETS / FileLimits.CHUNK_OCTETS) - 1;
-        var rows = new Table<>(registry, "file", ChunkedFiles.Row.class);
+        var rows = new Table<>(registry, FileSections.EARLIER_FILES.at(), ChunkedFiles.Row.class);
         assertTrue(
                 rows.add(
                         "large",
@@ -105,7 +105,7 @@ class ChunkedFilesTest {
                                 clock.instant(),
                                 List.of())));
         assertTrue(
-                new Table<>(registry, "files-of " + OWNER.key(), ChunkedFiles.Owned.class)
+                new Table<>(registry, FileSections.OWNED.at(OWNER.key()), ChunkedFiles.Owned.class)
                         .add("list", new ChunkedFiles.Owned(List.of("large"))));
         assertEquals(
                 MailError.TOO_BIG,
@@ -138,11 +138,15 @@ class ChunkedFilesTest {
         StoredFile file = write(new byte[3]);
         Registry.Row row = rows().getFirst();
         var stored =
-                new Table<>(registry, row.section(), ChunkedFiles.Row.class)
+                new Table<>(
+                                registry,
+                                FileSections.FILES.at(row.section().substring("file/".length())),
+                                ChunkedFiles.Row.class)
                         .find(row.name())
                         .orElseThrow();
         assertTrue(
-                new Table<>(registry, "file", ChunkedFiles.Row.class).add(row.name(), stored)
+                new Table<>(registry, FileSections.EARLIER_FILES.at(), ChunkedFiles.Row.class)
+                                .add(row.name(), stored)
                         && registry.delete(row));
 
         assertEquals(3, files.describe(file).size());

@@ -38,6 +38,7 @@ import io.culver.model.QuotaLimits;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Secret;
 import io.culver.model.Span;
+import io.culver.node.NodeCatalogue;
 import io.culver.node.api.TextForms;
 import io.culver.node.backup.Renewals;
 import io.culver.node.site.link.Invitation;
@@ -123,7 +124,11 @@ final class SimulatedSite implements AutoCloseable {
                         DataSize.ofMebibytes(10_000));
         here =
                 new SiteStore(
-                        Hook.before(raw, () -> onStore), CONFIG, config.history(), environment);
+                        Hook.before(raw, () -> onStore),
+                        NodeCatalogue.ALL,
+                        CONFIG,
+                        config.history(),
+                        environment);
         core =
                 new MailboxService(
                         CONFIG,
@@ -183,6 +188,7 @@ final class SimulatedSite implements AutoCloseable {
         return Renewals.owners(
                 new SiteStore(
                                 Hook.before(raw, () -> hook),
+                                NodeCatalogue.ALL,
                                 CONFIG,
                                 node.config().history(),
                                 core.node())

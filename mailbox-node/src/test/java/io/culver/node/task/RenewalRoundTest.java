@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.round.Round;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.node.account.DeleteAccount;
@@ -32,7 +33,10 @@ class RenewalRoundTest extends TaskFixture {
                 Stream.of("ada", "bob").map(it -> node.user(it).account().orElseThrow()).toList();
         var _ = node.run(OPERATOR, new DeleteAccount(new LoginName("bob"), false));
         assertTrue(
-                new Table<>(store.accounts().registry(), "store", RestoreMarks.Restore.class)
+                new Table<>(
+                                store.accounts().registry(),
+                                CoreSections.STORE.at(),
+                                RestoreMarks.Restore.class)
                         .add("restore", new RestoreMarks.Restore("1", clock.instant())));
         var start = new StoreStart(store, node.service.threads(), clock, new Random(1));
         Optional<Renewals> renewals = start.run();

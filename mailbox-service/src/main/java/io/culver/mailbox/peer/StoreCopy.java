@@ -1,6 +1,7 @@
 package io.culver.mailbox.peer;
 
 import io.culver.accounts.store.Registry;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -25,7 +26,7 @@ public final class StoreCopy {
     /** How soon a node notices that another one has removed the mark. */
     private static final Duration BETWEEN_READS = Duration.ofSeconds(1);
 
-    private static final String SECTION = "store";
+    private static final String SECTION = CoreSections.STORE.at().text();
     private static final String NAME = "copy";
 
     private record Known(Optional<Instant> since, Instant time) {}

@@ -3,6 +3,7 @@ package io.culver.mailbox.upkeep;
 import io.culver.accounts.directory.AccountDeletion;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.store.AccountLog;
+import io.culver.mailbox.store.CoreSections;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;
@@ -46,9 +47,8 @@ public record MovedAway(Registry registry, AccountLog log, AccountLives lives)
         return registry.find(row(account).section(), row(account).name());
     }
 
-    /** In 4,096 sections, by the beginning of the random id. */
     private static Registry.Row row(AccountId account) {
         return new Registry.Row(
-                "moved-" + account.toString().substring(0, 3), account.toString(), Octets.EMPTY);
+                CoreSections.MOVED.of(account).text(), account.toString(), Octets.EMPTY);
     }
 }

@@ -8,7 +8,6 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
-import io.culver.house.StoredBoundsTest;
 import io.culver.http.api.Route;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
@@ -17,6 +16,7 @@ import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.node.MailboxNode;
+import io.culver.node.NodeCatalogue;
 import io.culver.node.access.AddAdministrator;
 import io.culver.node.api.Caller;
 import io.culver.node.api.Operation;
@@ -92,7 +92,9 @@ class DomainReadsTest {
                 alone.values().stream().filter(it -> it.startsWith("done")).count()
                         > calls.size() / 2,
                 alone::toString);
-        assertEquals(List.of(), StoredBoundsTest.withoutBounds(sections));
+        assertEquals(
+                List.of(),
+                sections.stream().filter(it -> NodeCatalogue.ALL.find(it).isEmpty()).toList());
     }
 
     private Map<String, String> measure(

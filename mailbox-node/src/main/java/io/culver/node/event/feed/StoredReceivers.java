@@ -25,7 +25,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     private static final Logger log = LoggerFactory.getLogger(StoredReceivers.class);
 
     /** Those with rows of their own. */
-    private static final String OWN_ROWS = "receiver";
+    private static final String OWN_ROWS = EventSections.EARLIER_RECEIVERS.at().text();
 
     /**
      * A row beside the receivers of all domains. It is counted up when those of a domain change.
@@ -33,7 +33,6 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     private static final String GENERATION = "@generation";
 
     private static final int READS_AT_ONCE = 32;
-    private static final String ERRORS = "receiver-error";
 
     /**
      * What every commit must know.
@@ -106,7 +105,7 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     }
 
     private static String section(Optional<DomainName> domain) {
-        return "receivers-of @" + domain.map(DomainName::value).orElse("");
+        return EventSections.RECEIVERS.at(domain.map(DomainName::value).orElse("")).text();
     }
 
     private static String section(EventReceiver receiver) {
@@ -114,12 +113,12 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
     }
 
     private static String errors(EventReceiver receiver) {
-        return ERRORS
-                + receiver.name()
-                        .domain()
-                        .filter(_ -> receiver.sharesPositions())
-                        .map(it -> " @" + it)
-                        .orElse("");
+        return receiver.name()
+                .domain()
+                .filter(_ -> receiver.sharesPositions())
+                .map(EventSections.ERRORS::at)
+                .orElse(EventSections.COMMON_ERRORS.at())
+                .text();
     }
 
     private Optional<Row> named(EventReceiver.Name name) {

@@ -20,7 +20,7 @@ public record PushExpiry(PushSubscriptions subscriptions, PushGuests guests) {
     }
 
     private void sweep(DirectorySlice slice) {
-        Table.sectionsOf(PushSubscriptions.SECTIONS, slice).forEach(subscriptions::dropExpired);
-        Table.sectionsOf(PushGuests.SECTIONS, slice).forEach(guests::dropExpired);
+        Table.sectionsOf(PushSections.SUBSCRIPTIONS, slice).forEach(subscriptions::dropExpired);
+        Table.sectionsOf(PushSections.GUESTS, slice).forEach(guests::dropExpired);
     }
 }

@@ -19,6 +19,7 @@ import io.culver.node.api.Table;
 import io.culver.node.walk.NodeJobs;
 import io.culver.node.walk.job.AccountJob;
 import io.culver.node.walk.job.JobOrder;
+import io.culver.storage.catalogue.SectionName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -41,8 +42,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PushGuests {
     private static final Logger log = LoggerFactory.getLogger(PushGuests.class);
-
-    static final String SECTIONS = "push-guests-";
 
     private final PushSubscriptions subscriptions;
     private final PushEnvironment environment;
@@ -118,12 +117,12 @@ public final class PushGuests {
                                 });
     }
 
-    private Table<Listed> table(String section) {
+    private Table<Listed> table(SectionName section) {
         return new Table<>(environment.registry(), section, Listed.class);
     }
 
     private Table<Listed> table(AccountId account) {
-        return table(Table.sectionOf(SECTIONS, account));
+        return table(PushSections.GUESTS.of(account));
     }
 
     void onNewSuffix(BiConsumer<AccountId, Guest> listener) {
@@ -258,7 +257,7 @@ public final class PushGuests {
                         .toList());
     }
 
-    void dropExpired(String section) {
+    void dropExpired(SectionName section) {
         Table<Listed> table = table(section);
         Predicate<Listed> lasts = it -> lasting(Optional.of(it)).findAny().isPresent();
         table.stream()

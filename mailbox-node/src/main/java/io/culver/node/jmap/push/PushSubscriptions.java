@@ -9,6 +9,7 @@ import io.culver.model.email.PushSubscription;
 import io.culver.model.email.SetError;
 import io.culver.model.login.Identity;
 import io.culver.node.api.Table;
+import io.culver.storage.catalogue.SectionName;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -31,7 +32,6 @@ import java.util.function.Predicate;
  * sees only the subscriptions that were created with its credential. Thread-safe.
  */
 public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
-    static final String SECTIONS = "push-";
 
     /**
      * The row of one account. Its fields are stored.
@@ -46,13 +46,13 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
     }
 
     /** Each row is sealed, as it has addresses and keys. */
-    private Table<Row> table(String section) {
+    private Table<Row> table(SectionName section) {
         return new Table<>(
                 environment.registry(), section, Row.class, environment.secrets(), _ -> true);
     }
 
     private Table<Row> table(AccountId account) {
-        return table(Table.sectionOf(SECTIONS, account));
+        return table(PushSections.SUBSCRIPTIONS.of(account));
     }
 
     /**
@@ -106,7 +106,7 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
     }
 
     /** Erases what has expired in the rows of all accounts of one section. */
-    void dropExpired(String section) {
+    void dropExpired(SectionName section) {
         table(section).stream()
                 .filter(named -> needsSweeping(named.getValue()))
                 .map(named -> new AccountId(UUID.fromString(named.getKey())))

@@ -42,7 +42,7 @@ public final class VapidKey {
     public record Claims(String aud, long exp, String sub) {}
 
     public VapidKey(Registry registry, StoredSecrets secrets, Clock clock) {
-        table = new Table<>(registry, "push-key", Stored.class, secrets, _ -> true);
+        table = new Table<>(registry, PushSections.KEY.at(), Stored.class, secrets, _ -> true);
         this.clock = clock;
     }
 

@@ -61,6 +61,6 @@ public record SentCounts(Registry registry, int perHour) {
     }
 
     private Table<Hour> table(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("sent-", account), Hour.class);
+        return new Table<>(registry, SendingSections.SENT.of(account), Hour.class);
     }
 }

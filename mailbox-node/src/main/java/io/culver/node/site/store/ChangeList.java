@@ -153,7 +153,7 @@ public final class ChangeList {
     }
 
     private Table<Named> keys(AccountId id) {
-        return new Table<>(registry, "site-key-" + id.toString().substring(0, 3), Named.class);
+        return new Table<>(registry, SiteSections.CHANGED_KEYS.of(id), Named.class);
     }
 
     private static AccountId idOf(RecordKey key) {

@@ -15,6 +15,8 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Octets;
 import io.culver.node.site.link.RecordKey;
+import io.culver.storage.catalogue.Catalogue;
+import io.culver.storage.catalogue.Fate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -28,14 +30,14 @@ import java.util.function.Supplier;
 final class GuardedAccounts {
     private GuardedAccounts() {}
 
-    static AccountStore of(AccountStore plain, WriteGuard guard) {
+    static AccountStore of(AccountStore plain, WriteGuard guard, Catalogue catalogue) {
         return new AccountStore(
                 new Directory(plain.directory(), guard),
                 new Credentials(plain.credentials(), guard),
                 new Logins(plain.logins(), guard),
                 plain.grants(),
                 new Sharing(plain.sharing(), guard),
-                new Rows(plain.registry(), guard));
+                new Rows(plain.registry(), guard, catalogue));
     }
 
     private record Directory(AccountDirectory all, WriteGuard guard) implements AccountDirectory {
@@ -189,7 +191,8 @@ final class GuardedAccounts {
         }
     }
 
-    private record Rows(Registry all, WriteGuard guard) implements Registry {
+    /** Refuses sections without a declaration, as nothing would ship or erase them. */
+    private record Rows(Registry all, WriteGuard guard, Catalogue catalogue) implements Registry {
         @Override
         public Optional<Registry.Row> find(String section, String name) {
             return all.find(section, name);
@@ -221,7 +224,7 @@ final class GuardedAccounts {
         }
 
         private boolean write(Registry.Row row, Supplier<Boolean> write) {
-            return Sections.isShipped(row.section())
+            return catalogue.require(row.section()).fate().standby() == Fate.Standby.SHIPPED
                     ? guard.changeAndGet(() -> RecordKey.of(row), write)
                     : write.get();
         }

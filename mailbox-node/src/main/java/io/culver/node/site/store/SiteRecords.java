@@ -89,7 +89,8 @@ public record SiteRecords(
     /** Fails with {@code INVALID} for what is not shipped. */
     public Optional<Octets> row(RecordKey key) {
         if (key.isAccount()
-                || (key.kind() == RecordKey.Kind.REGISTRY && !Sections.isShipped(key.section()))) {
+                || (key.kind() == RecordKey.Kind.REGISTRY
+                        && !here.catalogue().isShipped(key.section()))) {
             throw new MailException(MailError.INVALID, "This record is not shipped");
         }
         if (key.kind() == RecordKey.Kind.SHARING) {
@@ -171,7 +172,7 @@ public record SiteRecords(
                     .forEach(
                             slice,
                             row -> {
-                                if (Sections.isShipped(row.section())) {
+                                if (here.catalogue().isShipped(row.section())) {
                                     RecordKey key = RecordKey.of(row);
                                     each.accept(() -> key);
                                 }

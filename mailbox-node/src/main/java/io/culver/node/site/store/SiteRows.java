@@ -7,6 +7,7 @@ import io.culver.node.api.Table;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteNetwork;
+import io.culver.storage.catalogue.SectionName;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -30,8 +31,8 @@ import java.util.stream.Stream;
  * </ul>
  */
 public record SiteRows(Registry registry, StoredSecrets secrets) {
-    private static final String SECTION = "site";
-    private static final String PASSES = "site-passes";
+    private static final SectionName SECTION = SiteSections.SITE.at();
+    private static final SectionName PASSES = SiteSections.PASSES.at();
 
     /**
      * What a primary knows of its standby, from the latest confirmation. Its fields are stored.
@@ -123,7 +124,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     private Table<LeftOut> leftOutRows(int part) {
-        return new Table<>(registry, "site-left-out/" + part, LeftOut.class);
+        return new Table<>(registry, SiteSections.LEFT_OUT.at(part), LeftOut.class);
     }
 
     public List<LeftOut> leftOutOf(int part) {
@@ -148,7 +149,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
 
     /** Only {@link SkippedNumbers} writes it. */
     Table<LogEnd> firstUses(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("site-used-", account), LogEnd.class);
+        return new Table<>(registry, SiteSections.USED.of(account), LogEnd.class);
     }
 
     /**
@@ -160,7 +161,7 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
     }
 
     private Table<LogEnd> rescues(AccountId account) {
-        return new Table<>(registry, Table.sectionOf("site-rescued-", account), LogEnd.class);
+        return new Table<>(registry, SiteSections.RESCUED.of(account), LogEnd.class);
     }
 
     /** Whether the other site has rescued the log that ends here. */

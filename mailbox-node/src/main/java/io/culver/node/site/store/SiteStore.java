@@ -12,12 +12,14 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.node.backup.Renewals;
 import io.culver.storage.StoreLayout;
+import io.culver.storage.catalogue.Catalogue;
 import java.time.Duration;
 import java.util.Optional;
 
 /** A store with the role of its site. */
 public final class SiteStore {
     private final Store plain;
+    private final Catalogue catalogue;
     private final SiteRows rows;
     private final KnownSite site;
     private final ChangeList changes;
@@ -27,8 +29,13 @@ public final class SiteStore {
 
     /** Reads the role. */
     public SiteStore(
-            Store plain, MailboxServiceConfig config, Duration history, NodeEnvironment node) {
+            Store plain,
+            Catalogue catalogue,
+            MailboxServiceConfig config,
+            Duration history,
+            NodeEnvironment node) {
         this.plain = plain;
+        this.catalogue = catalogue;
         AccountStore accounts = plain.accounts();
         rows =
                 new SiteRows(
@@ -74,7 +81,7 @@ public final class SiteStore {
                         new GuardedSettings.Pages(plain.uidls(), guard),
                         new GuardedSettings.Expiries(plain.expiries(), guard),
                         plain.positions(),
-                        GuardedAccounts.of(accounts, guard),
+                        GuardedAccounts.of(accounts, guard, catalogue),
                         plain.backup(),
                         plain.lostChanges(),
                         plain.layout(),
@@ -102,6 +109,10 @@ public final class SiteStore {
     /** The same for changes. */
     public AccountStore guardedAccounts() {
         return guarded.accounts();
+    }
+
+    public Catalogue catalogue() {
+        return catalogue;
     }
 
     public SiteRows rows() {

@@ -11,6 +11,7 @@ import io.culver.model.MailboxName;
 import io.culver.model.email.PushSubscription;
 import io.culver.model.login.Identity;
 import io.culver.node.api.Table;
+import io.culver.storage.catalogue.SectionName;
 import java.lang.management.ManagementFactory;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,10 +82,12 @@ class PushErasureTest extends PushFixture {
     void theRoundVisitsEachSectionOnce() {
         assertEquals(
                 LongStream.range(0, 4_096)
-                        .mapToObj(it -> Table.sectionOf("", new AccountId(new UUID(it << 52, 0))))
+                        .mapToObj(it -> new AccountId(new UUID(it << 52, 0)))
+                        .map(it -> PushSections.SUBSCRIPTIONS.of(it).text())
                         .toList(),
                 DirectorySlice.ALL.stream()
-                        .flatMap(it -> Table.sectionsOf("", it))
+                        .flatMap(it -> Table.sectionsOf(PushSections.SUBSCRIPTIONS, it))
+                        .map(SectionName::text)
                         .sorted()
                         .toList());
     }

@@ -19,7 +19,6 @@ import io.culver.model.Rights;
 import io.culver.model.RightsChange;
 import io.culver.model.login.Identity;
 import io.culver.node.account.TestNode;
-import io.culver.node.api.Table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,10 +93,10 @@ class PushGuestsTest extends PushFixture {
         sweep();
         share(node, Right.LOOKUP, Right.READ, Right.SEEN);
         eventually(() -> pushes(node, "refused") == 2);
-        assertTrue(stored().contains(PushGuests.SECTIONS));
+        assertTrue(stored().contains("push-guests-"));
         clock.advance(Duration.ofDays(2));
         sweep();
-        assertFalse(stored().contains(PushGuests.SECTIONS));
+        assertFalse(stored().contains("push-guests-"));
     }
 
     @Test
@@ -117,7 +116,7 @@ class PushGuestsTest extends PushFixture {
                         .registry()
                         .add(
                                 new Registry.Row(
-                                        Table.sectionOf(PushGuests.SECTIONS, news),
+                                        PushSections.GUESTS.of(news).text(),
                                         news.toString(),
                                         Octets.wrap(new byte[] {'{'}))));
         AccountId bob = subscriber("bob").account();

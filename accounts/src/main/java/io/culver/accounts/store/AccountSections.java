@@ -1,0 +1,114 @@
+package io.culver.accounts.store;
+
+import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
+import static io.culver.storage.catalogue.Fate.Standby.DERIVED;
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for domains, groups and names. */
+public final class AccountSections {
+    public static final Section DOMAINS =
+            new Section(
+                    "domains",
+                    "domain",
+                    "none",
+                    new Bound("all domains", "those that were removed"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section LEDGER =
+            new Section(
+                    "domain DOMAIN",
+                    "`ledger`",
+                    "its settings, sums and reservations, framed as in `domain.proto`",
+                    Bound.readByName("1"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`"))
+                            .onRename("counted anew"));
+
+    public static final Section MEMBER =
+            new Section(
+                    "domain-member ACCOUNT",
+                    "domain",
+                    "how the account was counted, framed as in `domain.proto`",
+                    new Bound(
+                            "1, and 2 during a renaming", "the domains that the account has left"),
+                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.WITH_LOG).onRename("rewritten"));
+
+    public static final Section DOMAIN_NAMES =
+            new Section(
+                    "domain-names PART DOMAIN",
+                    "login name and account id",
+                    "none; `PART` is the name's hash code modulo 32",
+                    new Bound(
+                            "a 32nd of the domain's accounts", "a 32nd of those that have left it"),
+                    Fate.ofAccount(SHIPPED, REBUILT, Erasure.byTopic("at the deletion"))
+                            .onRename("rewritten"));
+
+    public static final Section DOMAIN_INDEX =
+            new Section(
+                    "domain-index",
+                    "`state`",
+                    "how far the index of the domains' names is built",
+                    new Bound("1", "none"),
+                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+
+    public static final Section QUOTAS =
+            new Section(
+                    "domain-quotas",
+                    "`generation`",
+                    "the number of changes of standard quotas",
+                    new Bound("1", "none"),
+                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+
+    public static final Section GROUPS =
+            new Section(
+                    "groups PART",
+                    "group",
+                    "none: the index of all groups",
+                    new Bound(
+                            "a 32nd of the groups that ever had users", "those of removed domains"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section GROUPS_OF =
+            new Section(
+                    "groups-of @DOMAIN 0",
+                    "group",
+                    "none: the index of a domain's groups",
+                    new Bound("those of the domain", "those of its former holder"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section NAMES_IN_USE =
+            new Section(
+                    "names",
+                    "`in-use`",
+                    "none: login names are recorded, for a receiver or a standby",
+                    new Bound("1", "none"),
+                    Fate.ofInstallation(DERIVED, Erasure.NAMES_NOBODY));
+
+    public static final Section NAMES =
+            new Section(
+                    "names/SLICE",
+                    Section.ACCOUNT_ID,
+                    "its login names with their times, as in `logins.proto`",
+                    Bound.readByName("N / 1,024"),
+                    Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG).onRename("adds the name"));
+
+    public static final List<Section> ALL =
+            List.of(
+                    DOMAINS,
+                    LEDGER,
+                    MEMBER,
+                    DOMAIN_NAMES,
+                    DOMAIN_INDEX,
+                    QUOTAS,
+                    GROUPS,
+                    GROUPS_OF,
+                    NAMES_IN_USE,
+                    NAMES);
+
+    private AccountSections() {}
+}

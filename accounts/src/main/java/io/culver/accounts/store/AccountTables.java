@@ -1,0 +1,79 @@
+package io.culver.accounts.store;
+
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Pack.REBUILT;
+import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Standby.DERIVED;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.StoredTable;
+import java.util.List;
+
+/** The tables of accounts and their logins. */
+public final class AccountTables {
+    public static final List<StoredTable> ALL =
+            List.of(
+                    new StoredTable(
+                            "login",
+                            List.of("DIRECTORY", "ACCOUNT"),
+                            new Bound("1", "1"),
+                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.byTopic("at the deletion"))
+                                    .onRename("rewritten")),
+                    new StoredTable(
+                            "account_name",
+                            List.of("NAME"),
+                            new Bound("1", "1"),
+                            Fate.ofAccount(DERIVED, REBUILT, Erasure.byTopic("at the deletion"))
+                                    .onRename("rewritten")),
+                    new StoredTable(
+                            "deleted_account",
+                            List.of("DELETED_ACCOUNT"),
+                            new Bound("1", "1"),
+                            Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_LOG)),
+                    new StoredTable(
+                            "credential",
+                            List.of("CREDENTIAL"),
+                            new Bound(
+                                    "the credentials of one account", "those that it has revoked"),
+                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)),
+                    new StoredTable(
+                            "login_history",
+                            List.of("LOGINS"),
+                            new Bound("1", "1"),
+                            Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)),
+                    new StoredTable(
+                            "grant_key",
+                            List.of("GRANT_KEY"),
+                            new Bound("1", "1"),
+                            Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY)),
+                    new StoredTable(
+                            "session_end",
+                            List.of("SESSION_END"),
+                            new Bound(
+                                    "one account's changes of credentials in a day",
+                                    "the same of ten days"),
+                            Fate.ofAccount(
+                                    LOCAL, STAYS, Erasure.byTopic("after two days at most"))),
+                    new StoredTable(
+                            "shared_with",
+                            List.of("SHARED_WITH"),
+                            new Bound(
+                                    "the shares or groups of a user; the users of a group; all groups",
+                                    "those that have ended"),
+                            Fate.ofAccount(
+                                            SHIPPED,
+                                            REBUILT,
+                                            Erasure.leaves("a digest of each name"))
+                                    .onRename("rewritten")),
+                    new StoredTable(
+                            "registry",
+                            List.of("REGISTRY"),
+                            new Bound("a section: see below", "see below"),
+                            Fate.ofInstallation(SHIPPED, Erasure.byTopic("as each section says"))));
+
+    private AccountTables() {}
+}

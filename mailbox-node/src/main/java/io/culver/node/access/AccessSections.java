@@ -1,0 +1,74 @@
+package io.culver.node.access;
+
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for administrators and the ways into an account. */
+public final class AccessSections {
+    static final Section TRAIL =
+            new Section(
+                    "access-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the history of access",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
+
+    static final Section ADMINISTRATORS =
+            new Section(
+                    "administrator",
+                    "login name",
+                    "rights, domains, end, SHA-256 of the token",
+                    new Bound("all administrators", "those that were removed"),
+                    Fate.ofInstallation(SHIPPED, Erasure.byTopic("by `administrator remove`")));
+
+    static final Section LINKED_ACCOUNTS =
+            new Section(
+                    "administrator-account",
+                    Section.ACCOUNT_ID,
+                    "the account's role as an administrator or as support",
+                    Bound.readByName("all administrators at most"),
+                    Fate.ofAccount(SHIPPED, DROPPED, Erasure.WITH_MAIL));
+
+    static final Section ADMINISTRATORS_OF =
+            new Section(
+                    "administrators-of @DOMAIN 0",
+                    "name and id",
+                    "none: the index of a domain's administrators",
+                    new Bound("those of the domain", "those that it has lost"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("with the administrator")));
+
+    static final Section CONSOLE =
+            new Section(
+                    "console/ACCOUNT",
+                    "id of a login",
+                    "logins to the console",
+                    new Bound("10", "the ended logins of one person"),
+                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
+
+    static final Section LOGIN_LINKS =
+            new Section(
+                    "login-link-XYZ",
+                    Section.ACCOUNT_ID,
+                    "an unused login link",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL =
+            List.of(
+                    TRAIL,
+                    ADMINISTRATORS,
+                    LINKED_ACCOUNTS,
+                    ADMINISTRATORS_OF,
+                    CONSOLE,
+                    LOGIN_LINKS);
+
+    private AccessSections() {}
+}

@@ -1,0 +1,32 @@
+package io.culver.node.domain;
+
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for the look and the audit of domains. */
+public final class DomainSections {
+    static final Section BRAND =
+            new Section(
+                    "domain-brand @DOMAIN",
+                    "`brand`, `logo`",
+                    "the look and the logo",
+                    Bound.readByName("2"),
+                    Fate.ofDomain(SHIPPED, Erasure.WITH_DOMAIN));
+
+    static final Section AUDIT =
+            new Section(
+                    "domain-audit @DOMAIN",
+                    "page",
+                    "the journal of what administrators have changed",
+                    Bound.readByName("401, as a ring"),
+                    Fate.ofDomain(SHIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
+
+    public static final List<Section> ALL = List.of(BRAND, AUDIT);
+
+    private DomainSections() {}
+}

@@ -1,0 +1,25 @@
+package io.culver.node.jmap.send;
+
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for sending by JMAP. */
+public final class SendingSections {
+    static final Section SENT =
+            new Section(
+                    "sent-XYZ",
+                    Section.ACCOUNT_ID,
+                    "the count of recipients in the last hour",
+                    Bound.readByName("N / 4,096"),
+                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL = List.of(SENT);
+
+    private SendingSections() {}
+}

@@ -1,0 +1,33 @@
+package io.culver.node.past;
+
+import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for mail that never arrived. */
+public final class PastSections {
+    static final Section WITH_UNDELIVERED =
+            new Section(
+                    "undelivered/SLICE",
+                    Section.ACCOUNT_ID,
+                    "the last day with mail that never arrived",
+                    new Bound("N / 1,024", "accounts whose last day has expired"),
+                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+
+    static final Section UNDELIVERED =
+            new Section(
+                    "undelivered-to ACCOUNT",
+                    "day",
+                    "the records of mail that never arrived",
+                    new Bound("one for each day of the retention, at most 367", "one a day"),
+                    Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
+
+    public static final List<Section> ALL = List.of(WITH_UNDELIVERED, UNDELIVERED);
+
+    private PastSections() {}
+}

@@ -1,0 +1,68 @@
+package io.culver.node.site.store;
+
+import static io.culver.storage.catalogue.Fate.Pack.STAYS;
+import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import java.util.List;
+
+/** What the registry stores for a pair of sites. */
+public final class SiteSections {
+    static final Section SITE =
+            new Section(
+                    "site",
+                    "a fact",
+                    "the role; the key of the port; how to call the other site",
+                    Bound.readByName("3"),
+                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+
+    static final Section PASSES =
+            new Section(
+                    "site-passes",
+                    "`heard`, `completeness`",
+                    "what the primary has heard; how far the standby is",
+                    Bound.readByName("2"),
+                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+
+    static final Section LEFT_OUT =
+            new Section(
+                    "site-left-out/PART",
+                    "id of an account or a record",
+                    "why the standby lacks it",
+                    new Bound(
+                            "about 1,000", "a 32nd of the accounts that were left out in ten days"),
+                    Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass"))
+                            .onRename("old name"));
+
+    static final Section USED =
+            new Section(
+                    "site-used-XYZ",
+                    Section.ACCOUNT_ID,
+                    "where its log ended at its first use after a forced promotion",
+                    Bound.readByName("N / 4,096; the next forced promotion uses them again"),
+                    Fate.ofAccount(LOCAL, STAYS, Erasure.leaves("the id")));
+
+    static final Section RESCUED =
+            new Section(
+                    "site-rescued-XYZ",
+                    Section.ACCOUNT_ID,
+                    "up to where the other site has rescued its log",
+                    Bound.readByName("N / 4,096 at most"),
+                    Fate.ofAccount(LOCAL, STAYS, Erasure.WITH_LOG));
+
+    static final Section CHANGED_KEYS =
+            new Section(
+                    "site-key-XYZ",
+                    "id of a record",
+                    "the key of a changed record that waits for the standby",
+                    Bound.readByName("a 4,096th of those records"),
+                    Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass")));
+
+    public static final List<Section> ALL =
+            List.of(SITE, PASSES, LEFT_OUT, USED, RESCUED, CHANGED_KEYS);
+
+    private SiteSections() {}
+}

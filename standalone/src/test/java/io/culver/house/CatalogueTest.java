@@ -1,0 +1,125 @@
+package io.culver.house;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.culver.node.NodeCatalogue;
+import io.culver.storage.catalogue.Bound;
+import io.culver.storage.catalogue.Catalogue;
+import io.culver.storage.catalogue.Erasure;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
+import io.culver.storage.catalogue.StoredTable;
+import io.culver.storage.embedded.ColumnFamily;
+import io.culver.storage.embedded.SmallTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Nothing is stored without a declaration. */
+class CatalogueTest {
+    private static final Catalogue CATALOGUE = NodeCatalogue.ALL;
+
+    /**
+     * What a site of 0.4 ships. As a standby it refuses all else, and as a primary it sends nothing
+     * else.
+     */
+    private static final Pattern SHIPPED_BY_0_4 =
+            Pattern.compile(
+                    "access-...|administrator(-account|s-of .*)?|groups(-of)? .*|journal-.*"
+                            + "|domain(s|-index|-quotas|( |-audit |-brand |-member |-names ).*)"
+                            + "|people(-of)? .*|person-...|moved-...|receiver(s-of .*|-domains .*)?");
+
+    @Test
+    void declaresEachTableOfCassandra() throws IOException {
+        assertEquals(
+                inSources("CREATE TABLE IF NOT EXISTS (\\w+)", "storage"),
+                CATALOGUE.tables().stream().map(StoredTable::name).sorted().toList());
+    }
+
+    @Test
+    void declaresEachTableOfTheEmbeddedStore() {
+        Stream<String> families =
+                Stream.of(ColumnFamily.values())
+                        .filter(it -> it != ColumnFamily.DEFAULT)
+                        .map(ColumnFamily::name);
+        assertEquals(
+                Stream.concat(families, Stream.of(SmallTable.values()).map(SmallTable::name))
+                        .sorted()
+                        .toList(),
+                CATALOGUE.tables().stream()
+                        .flatMap(it -> it.embedded().stream())
+                        .sorted()
+                        .toList());
+    }
+
+    @Test
+    void hasEachSectionThatATopicDeclares() throws IOException {
+        assertEquals(
+                inSources(
+                        "new Section\\(\\s*\"([^\"]+)\"",
+                        "accounts",
+                        "mailbox-service",
+                        "mailbox-node",
+                        "standalone"),
+                CATALOGUE.sections().stream().map(Section::form).sorted().toList(),
+                "NodeCatalogue must list each section");
+    }
+
+    @Test
+    void noNameFitsTwoSections() {
+        for (Section section : CATALOGUE.sections()) {
+            assertEquals(
+                    List.of(section),
+                    CATALOGUE.sections().stream().filter(it -> it.has(example(section))).toList());
+        }
+    }
+
+    @Test
+    void shipsWhatTheLastReleaseShips() {
+        for (Section section : CATALOGUE.sections()) {
+            String name = example(section);
+            assertEquals(SHIPPED_BY_0_4.matcher(name).matches(), CATALOGUE.isShipped(name), name);
+        }
+    }
+
+    @Test
+    void refusesAFateThatCannotBeCarriedOut() {
+        Bound bound = Bound.readByName("1");
+        Fate carried = Fate.ofAccount(Fate.Standby.LOCAL, Fate.Pack.CARRIED, Erasure.WITH_MAIL);
+        Fate ofDomain = Fate.ofDomain(Fate.Standby.LOCAL, Erasure.WITH_DOMAIN);
+
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> new Section("toy", "login name", "a toy", bound, carried));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> new Section("toy", "domain", "a toy", bound, ofDomain));
+    }
+
+    private static String example(Section section) {
+        return section.form().replaceAll("[A-Z]+", "123");
+    }
+
+    /** The first group of each match in the product's sources, sorted. */
+    private static List<String> inSources(String regex, String... modules) throws IOException {
+        Pattern pattern = Pattern.compile(regex);
+        List<String> found = new ArrayList<>();
+        for (String module : modules) {
+            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main"))) {
+                for (Path file :
+                        files.filter(it -> it.toString().matches(".*\\.(java|cql)")).toList()) {
+                    pattern.matcher(Files.readString(file))
+                            .results()
+                            .forEach(it -> found.add(it.group(1)));
+                }
+            }
+        }
+        return found.stream().sorted().toList();
+    }
+}
