@@ -200,6 +200,7 @@ public final class MailboxNode implements AutoCloseable {
         transfers =
                 TransferTopic.of(
                         core,
+                        NodeCatalogue.ALL,
                         files.files(),
                         process,
                         settings.outside(),

@@ -81,6 +81,11 @@ public final class Groups {
         return sharing(user, List.of()).groups();
     }
 
+    /** The groups of a user, sorted, each in one spelling. */
+    public List<GroupName> listedFor(AccountId user) {
+        return sorted(named(recorded(user)), GroupName::value);
+    }
+
     /** The groups of a user as they are recorded. */
     private Set<GroupName> recorded(AccountId user) {
         return records.owners(List.of(groupsOf(user)), AccountLimits.SHARING_ACCOUNTS).stream()

@@ -22,6 +22,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.node.transfer.move.AccountReader;
+import io.culver.storage.catalogue.Catalogue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Clock;
 import java.time.Instant;
@@ -160,7 +161,11 @@ public final class RestoredStore {
      *
      * @param damage receives each message that is damaged or missing
      */
-    public void read(LoginName login, Consumer<String> damage, Consumer<AccountPart> out) {
+    public void read(
+            LoginName login,
+            Catalogue catalogue,
+            Consumer<String> damage,
+            Consumer<AccountPart> out) {
         DirectoryEntry entry = find(login);
         AccountId account = entry.account();
         Head head =
@@ -187,7 +192,7 @@ public final class RestoredStore {
             AccountOwner owner = owners.owner(account);
             new AccountUidls(store.uidls(), owners).keepAcrossRenewal(account, owner.current());
             var _ = owner.execute(op, new Request.RenewUidValidity());
-            new AccountReader(owners, store, accounts)
+            new AccountReader(owners, store, accounts, catalogue)
                     .readToTheEnd(entry, ModSeq.ZERO, Set.of(), out);
         }
     }

@@ -16,7 +16,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.WrongUsage;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.transfer.grpc.AccountPartBatches;
@@ -97,7 +97,12 @@ public record ReinitAccounts(
             return; // its first copy is not complete
         }
         DirectoryEntry entry = record.get().entry();
-        var reader = new AccountReader(node.owners(), node.store(), node.core().accounts());
+        var reader =
+                new AccountReader(
+                        node.owners(),
+                        node.store(),
+                        node.core().accounts(),
+                        node.here().catalogue());
         String name =
                 "%s-%s-%s.culver"
                         .formatted(

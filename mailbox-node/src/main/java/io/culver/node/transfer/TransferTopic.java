@@ -18,6 +18,7 @@ import io.culver.node.transfer.grpc.FollowingGrpcService;
 import io.culver.node.transfer.move.Destination;
 import io.culver.node.walk.AllAccounts;
 import io.culver.sieve.SieveLanguage;
+import io.culver.storage.catalogue.Catalogue;
 import io.grpc.BindableService;
 import java.time.Clock;
 import java.util.List;
@@ -51,6 +52,7 @@ public record TransferTopic(
 
     public static TransferTopic of(
             MailboxService core,
+            Catalogue catalogue,
             StoredFiles files,
             Surroundings process,
             OutsideAddresses outside,
@@ -74,10 +76,10 @@ public record TransferTopic(
                 core.node().random(),
                 all,
                 core.mail().owners(),
-                services(core));
+                services(core, catalogue));
     }
 
-    private static List<BindableService> services(MailboxService core) {
+    private static List<BindableService> services(MailboxService core, Catalogue catalogue) {
         NodeEnvironment node = core.node();
         MailParts mail = core.mail();
         AccountStore store = core.accounts().store();
@@ -97,6 +99,7 @@ public record TransferTopic(
                         mail.owners(),
                         mail.store(),
                         store,
+                        catalogue,
                         mail.lives(),
                         core.threads(),
                         node.clock(),

@@ -39,7 +39,7 @@ public record UnpackAccount(
         @Argument(option = "--keep-rights", text = AccountMoves.Terms.KEEP_RIGHTS)
                 boolean keepRights)
         implements Operation<TransferTopic, UnpackAccount.Unpacked> {
-    /** The progress and the result, which names the rights that were dropped. */
+    /** The progress and the result, which names what was dropped. */
     public record Unpacked(LoginName account, long messages, List<String> dropped) {}
 
     /** The resume point: if the account exists from now on, this task has added it. */

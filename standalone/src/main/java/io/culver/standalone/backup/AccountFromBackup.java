@@ -3,6 +3,7 @@ package io.culver.standalone.backup;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.cassandra.CassandraStore;
 import io.culver.model.LoginName;
+import io.culver.node.NodeCatalogue;
 import io.culver.node.backup.RestoredStore;
 import io.culver.node.objects.ObjectStorage;
 import io.culver.node.objects.access.ObjectEnvironment;
@@ -103,7 +104,8 @@ public final class AccountFromBackup {
                                 threads,
                                 Clock.systemUTC(),
                                 new SecureRandom());
-                PackedParts.write(file, out -> restored.read(login, damage, out), count);
+                PackedParts.write(
+                        file, out -> restored.read(login, NodeCatalogue.ALL, damage, out), count);
             }
             return damaged.get();
         }

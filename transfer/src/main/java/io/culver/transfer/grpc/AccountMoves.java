@@ -105,7 +105,7 @@ public final class AccountMoves {
      * Adds the account of a {@link PackedAccount}, whole or not at all. It begins a new life.
      *
      * @param file its name, for errors
-     * @return the rights that were dropped, in words
+     * @return what was dropped, in words
      */
     public List<String> unpack(Opener from, String file, Terms terms, LongConsumer progress)
             throws IOException {
@@ -122,8 +122,12 @@ public final class AccountMoves {
         AccountBeginning agreed = agree(beginning, terms, whole);
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(streams().writeAccount())) {
-            whole.sendTo(new MessageCount(progress).andThen(it -> arrival.write(with(agreed, it))));
-            return arrival.finish().getDroppedList();
+            var dropped = new DroppedParts();
+            whole.sendTo(
+                    new MessageCount(progress)
+                            .andThen(dropped)
+                            .andThen(it -> arrival.write(with(agreed, it))));
+            return dropped.after(arrival.finish());
         }
     }
 
@@ -204,7 +208,7 @@ public final class AccountMoves {
      * target may have the account. Can be repeated after every failure.
      *
      * @param progress gets the number of messages so far
-     * @return the rights that were dropped, in words
+     * @return what was dropped, in words
      */
     public List<String> moveTo(
             ServiceConnection target, LoginName login, Terms terms, LongConsumer progress) {
@@ -231,8 +235,10 @@ public final class AccountMoves {
         try (ArrivalCall<WriteAccountResponse> arrival =
                 new ArrivalCall<>(there.streams().writeAccount())) {
             var rest = ReadAccountRequest.newBuilder();
+            var dropped = new DroppedParts();
             Consumer<AccountParts> both =
                     new MessageCount(progress)
+                            .andThen(dropped)
                             .andThen(parts -> arrival.write(there.with(agreed, parts)))
                             .andThen(parts ->
                                     parts.getObjectsList()
@@ -250,7 +256,7 @@ public final class AccountMoves {
                                     hasEnd.compareAndSet(false, parts.hasEnd());
                                     both.accept(parts);
                                 });
-                return arrival.finish().getDroppedList();
+                return dropped.after(arrival.finish());
             } catch (MailException failure) {
                 // An earlier attempt that held the account may have succeeded.
                 boolean isRefused =

@@ -1,6 +1,5 @@
 package io.culver.node.site.codec;
 
-import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.ingest.Sha256;
@@ -14,11 +13,10 @@ import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.node.api.TextForms;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.Unsent;
 import io.culver.node.transfer.grpc.AccountPartCodec;
-import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.OctetsCodec;
@@ -29,6 +27,7 @@ import io.culver.proto.mailbox.v1.SiteRecord;
 import io.culver.proto.mailbox.v1.SiteSnapshot;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -79,18 +78,8 @@ public final class SiteAccountCodec {
     }
 
     private static SiteRecord.Builder encode(AccountRecord record) {
-        var end =
-                new AccountPart.End(
-                        record.entry(),
-                        ModSeq.ZERO,
-                        Optional.empty(),
-                        Optional.empty(),
-                        record.credentials(),
-                        record.logins().map(StoredLogins::logins),
-                        record.logins().flatMap(StoredLogins::last),
-                        record.retention(),
-                        record.expiry());
-        var message = SiteRecord.newBuilder().setAccount(AccountPartCodec.encode(end));
+
+        var message = SiteRecord.newBuilder().setAccount(AccountPartCodec.encode(record));
         record.uidls()
                 .forEach(it ->
                         message.addUidlsBuilder()
@@ -144,22 +133,17 @@ public final class SiteAccountCodec {
     }
 
     private static AccountRecord decode(SiteRecord message) {
-        AccountPart.End end = AccountPartCodec.decode(message.getAccount());
-        return new AccountRecord(
-                end.entry(),
-                message.hasDeleted()
-                        ? Optional.of(Instant.ofEpochMilli(message.getDeleted()))
-                        : Optional.empty(),
-                end.credentials(),
-                end.logins()
-                        .map(it -> new StoredLogins(AccountRecord.NO_VERSION, end.lastLogin(), it)),
-                end.retention(),
-                end.expiry(),
+        List<UidlPages.Page> pages =
                 message.getUidlsList().stream()
                         .map(it ->
                                 new UidlPages.Page(
                                         it.getPage(), OctetsCodec.decode(it.getOctets())))
-                        .toList());
+                        .toList();
+        Optional<Instant> deleted =
+                message.hasDeleted()
+                        ? Optional.of(Instant.ofEpochMilli(message.getDeleted()))
+                        : Optional.empty();
+        return AccountPartCodec.record(message.getAccount()).withUidls(pages).deletedAt(deleted);
     }
 
     public static AccountSnapshot decode(SiteSnapshot message) {

@@ -8,6 +8,7 @@ import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.transfer.move.AccountPart;
 import java.time.Duration;
 import java.time.Instant;

@@ -14,7 +14,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.model.Secret;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;

@@ -17,7 +17,7 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
 import io.culver.model.UidSet;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.LogCopy;

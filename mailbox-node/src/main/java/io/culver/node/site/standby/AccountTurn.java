@@ -13,7 +13,7 @@ import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.LoginName;
 import io.culver.model.ModSeq;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.Unsent;

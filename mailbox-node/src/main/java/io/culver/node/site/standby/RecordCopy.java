@@ -1,39 +1,30 @@
 package io.culver.node.site.standby;
 
 import io.culver.accounts.store.AccountStore;
-import io.culver.accounts.store.CredentialStore;
-import io.culver.accounts.store.LoginHistories;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
-import io.culver.accounts.store.StoredCredential;
-import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.IndexManifests;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
-import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
-import io.culver.node.site.link.AccountRecord;
+import io.culver.node.record.AccountRecord;
+import io.culver.node.record.AccountRecords;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Unsent;
 import io.culver.node.site.store.SiteRecords;
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,56 +44,7 @@ public record RecordCopy(StandbyNode node) {
 
     /** Writes all but the names. */
     public void write(AccountRecord before, AccountRecord next) {
-        AccountId account = next.entry().account();
-        Store store = node.store();
-        writeCredentials(account, before.credentials(), next.credentials());
-        if (!before.logins().equals(next.logins())) {
-            LoginHistories logins = accounts().logins();
-            next.logins()
-                    .ifPresentOrElse(
-                            it ->
-                                    require(
-                                            logins.swap(
-                                                    account,
-                                                    logins.find(account).map(StoredLogins::version),
-                                                    new StoredLogins(
-                                                            node.newId(), it.last(), it.logins()))),
-                            () -> logins.delete(account));
-        }
-        if (!before.retention().equals(next.retention())) {
-            next.retention()
-                    .ifPresentOrElse(
-                            it -> store.retentions().put(account, it),
-                            () -> store.retentions().delete(account));
-        }
-        if (!before.expiry().equals(next.expiry())) {
-            store.expiries().put(account, next.expiry());
-        }
-        Set<Integer> pages =
-                next.uidls().stream().map(UidlPages.Page::number).collect(Collectors.toSet());
-        Set<UidlPages.Page> kept = new HashSet<>(before.uidls());
-        if (!kept.stream().allMatch(it -> pages.contains(it.number()))) {
-            store.uidls().deleteAll(account);
-            kept.clear();
-        }
-        next.uidls().stream()
-                .filter(it -> !kept.contains(it))
-                .forEach(it -> store.uidls().put(account, it));
-    }
-
-    private void writeCredentials(
-            AccountId account, List<StoredCredential> before, List<StoredCredential> next) {
-        CredentialStore credentials = accounts().credentials();
-        Map<String, StoredCredential> left = new HashMap<>();
-        before.forEach(it -> left.put(it.id(), it));
-        for (StoredCredential it : next) {
-            StoredCredential old = left.remove(it.id());
-            require(
-                    old == null
-                            ? credentials.add(account, it)
-                            : old.equals(it) || credentials.replace(account, old, it.value()));
-        }
-        left.keySet().forEach(it -> require(credentials.delete(account, it)));
+        new AccountRecords(node.store(), accounts()).write(before, next, node::newId);
     }
 
     /**

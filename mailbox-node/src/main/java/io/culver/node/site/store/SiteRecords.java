@@ -12,13 +12,13 @@ import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.Store;
-import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.node.record.AccountRecord;
+import io.culver.node.record.AccountRecords;
 import io.culver.node.site.codec.SiteAccountCodec;
-import io.culver.node.site.link.AccountRecord;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
@@ -64,17 +64,7 @@ public record SiteRecords(
     }
 
     public AccountRecord record(DirectoryEntry entry, Optional<Instant> deleted) {
-        AccountId account = entry.account();
-        List<UidlPages.Page> pages = new ArrayList<>();
-        store().uidls().forEach(account, pages::add);
-        return new AccountRecord(
-                entry,
-                deleted,
-                accounts().credentials().list(account),
-                accounts().logins().find(account),
-                store().retentions().find(account),
-                store().expiries().find(account).setting(),
-                pages);
+        return new AccountRecords(store(), accounts()).read(entry).deletedAt(deleted);
     }
 
     public static Primary.Standing standing(Optional<Head> head) {

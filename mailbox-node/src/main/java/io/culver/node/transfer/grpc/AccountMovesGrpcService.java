@@ -53,7 +53,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
         this.here = here;
         this.streaming = streaming;
         owners = here.owners();
-        reader = new AccountReader(owners, here.store(), here.accounts());
+        reader = new AccountReader(owners, here.store(), here.accounts(), here.catalogue());
     }
 
     @Override
@@ -86,7 +86,11 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
         var writer = new AccountWriter(here, arriving);
         return new AccountWriteStream<>(
                 writer,
-                () -> WriteAccountResponse.newBuilder().addAllDropped(writer.finish()).build(),
+                () ->
+                        WriteAccountResponse.newBuilder()
+                                .addAllDropped(writer.finish())
+                                .setTakesRows(true)
+                                .build(),
                 response);
     }
 

@@ -3,7 +3,9 @@ package io.culver.node.transfer.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
@@ -15,6 +17,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NameCodec;
@@ -24,12 +27,14 @@ import io.culver.proto.mailbox.v1.AccountBeginning;
 import io.culver.proto.mailbox.v1.AccountEnd;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.MovedRetention;
+import io.culver.proto.mailbox.v1.MovedRow;
 import io.culver.proto.mailbox.v1.StoredContent;
 import io.culver.proto.mailbox.v1.StoredEntries;
 import io.culver.proto.mailbox.v1.StoredObject;
 import io.culver.proto.mailbox.v1.StoredUidls;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -73,33 +78,50 @@ public final class AccountPartCodec {
                     message.getUidlsBuilder()
                             .setPage(page.number())
                             .setOctets(OctetsCodec.encode(page.value()));
+            case AccountPart.Row(var row, var content) ->
+                    message.getRowBuilder()
+                            .setSection(row.section())
+                            .setName(row.name())
+                            .setValue(OctetsCodec.encode(row.value()))
+                            .setContent(content);
+            case AccountPart.Dropped it -> message.setDropped(it.content());
             case AccountPart.End it -> message.setEnd(encode(it));
         }
     }
 
-    public static AccountEnd encode(AccountPart.End end) {
-        var message =
-                AccountEnd.newBuilder()
-                        .setAccountId(IdCodec.encode(end.entry().account()))
-                        .setLogin(end.entry().login().value())
-                        .addAllAliases(NameCodec.encode(end.entry().aliases()))
-                        .setPasswordHash(end.entry().hash().phc())
-                        .setDisabled(end.entry().isDisabled())
-                        .setHead(end.head().value());
+    private static AccountEnd encode(AccountPart.End end) {
+        AccountEnd.Builder message = encode(end.record()).setHead(end.head().value());
         end.hash().ifPresent(it -> message.setHeadHash(IdCodec.encode(it.value())));
         end.checkpoint()
                 .ifPresent(it ->
                         message.setCheckpoint(it.seq().value())
                                 .setCheckpointRoot(IdCodec.encode(it.root().value())));
-        for (StoredCredential it : end.credentials()) {
+        return message.build();
+    }
+
+    /** Encodes a record without its time of deletion and its pages of UIDLs. */
+    public static AccountEnd.Builder encode(AccountRecord record) {
+        DirectoryEntry entry = record.entry();
+        var message =
+                AccountEnd.newBuilder()
+                        .setAccountId(IdCodec.encode(entry.account()))
+                        .setLogin(entry.login().value())
+                        .addAllAliases(NameCodec.encode(entry.aliases()))
+                        .setPasswordHash(entry.hash().phc())
+                        .setDisabled(entry.isDisabled());
+        for (StoredCredential it : record.credentials()) {
             message.addCredentialsBuilder().setId(it.id()).setValue(OctetsCodec.encode(it.value()));
         }
-        end.logins().ifPresent(it -> message.setLogins(OctetsCodec.encode(it)));
-        end.lastLogin().ifPresent(it -> message.setLastLogin(it.toEpochMilli()));
-        end.retention().ifPresent(it -> message.setRetention(encode(it)));
-        end.expiry().trash().ifPresent(it -> message.setTrashDays(it.days()));
-        end.expiry().junk().ifPresent(it -> message.setJunkDays(it.days()));
-        return message.build();
+        record.logins()
+                .map(StoredLogins::logins)
+                .ifPresent(it -> message.setLogins(OctetsCodec.encode(it)));
+        record.logins()
+                .flatMap(StoredLogins::last)
+                .ifPresent(it -> message.setLastLogin(it.toEpochMilli()));
+        record.retention().ifPresent(it -> message.setRetention(encode(it)));
+        record.expiry().trash().ifPresent(it -> message.setTrashDays(it.days()));
+        record.expiry().junk().ifPresent(it -> message.setJunkDays(it.days()));
+        return message;
     }
 
     /** Passes on the parts of a message in their order. */
@@ -143,37 +165,65 @@ public final class AccountPartCodec {
                     new AccountPart.UidlPage(
                             new UidlPages.Page(it.getPage(), OctetsCodec.decode(it.getOctets()))));
         }
+        if (message.hasRow()) {
+            out.accept(decode(message.getRow()));
+        }
+        if (!message.getDropped().isEmpty()) {
+            out.accept(new AccountPart.Dropped(message.getDropped()));
+        }
         if (message.hasEnd()) {
             out.accept(decode(message.getEnd()));
         }
     }
 
-    public static AccountPart.End decode(AccountEnd end) {
+    private static AccountPart.Row decode(MovedRow row) {
+        try {
+            return new AccountPart.Row(
+                    new Registry.Row(
+                            row.getSection(), row.getName(), OctetsCodec.decode(row.getValue())),
+                    row.getContent());
+        } catch (IllegalArgumentException wrong) {
+            throw new MailException(MailError.INVALID, String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    private static AccountPart.End decode(AccountEnd end) {
         return new AccountPart.End(
+                record(end),
+                new ModSeq(end.getHead()),
+                present(end.getHeadHash()).map(IdCodec::uuid).map(EntryHash::new),
+                present(end.getCheckpointRoot())
+                        .map(IdCodec::uuid)
+                        .map(ObjectId::new)
+                        .map(root -> new Checkpoint(new ModSeq(end.getCheckpoint()), root)));
+    }
+
+    /** Decodes what {@link #encode(AccountRecord)} has encoded. */
+    public static AccountRecord record(AccountEnd end) {
+        Optional<Instant> lastLogin =
+                end.hasLastLogin()
+                        ? Optional.of(Instant.ofEpochMilli(end.getLastLogin()))
+                        : Optional.empty();
+        return new AccountRecord(
                 new DirectoryEntry(
                         NameCodec.loginName(end.getLogin()),
                         IdCodec.accountId(end.getAccountId()),
                         new PasswordHash(end.getPasswordHash()),
                         NameCodec.loginNames(end.getAliasesList()),
                         end.getDisabled()),
-                new ModSeq(end.getHead()),
-                present(end.getHeadHash()).map(IdCodec::uuid).map(EntryHash::new),
-                present(end.getCheckpointRoot())
-                        .map(IdCodec::uuid)
-                        .map(ObjectId::new)
-                        .map(root -> new Checkpoint(new ModSeq(end.getCheckpoint()), root)),
+                Optional.empty(),
                 end.getCredentialsList().stream()
                         .map(it ->
                                 new StoredCredential(it.getId(), OctetsCodec.decode(it.getValue())))
                         .toList(),
-                present(end.getLogins()).map(OctetsCodec::decode),
-                end.hasLastLogin()
-                        ? Optional.of(Instant.ofEpochMilli(end.getLastLogin()))
-                        : Optional.empty(),
+                present(end.getLogins())
+                        .map(OctetsCodec::decode)
+                        .map(it -> new StoredLogins(AccountRecord.NO_VERSION, lastLogin, it)),
                 end.hasRetention() ? Optional.of(decode(end.getRetention())) : Optional.empty(),
                 new ExpirySetting(
                         period(end.hasTrashDays(), end.getTrashDays()),
-                        period(end.hasJunkDays(), end.getJunkDays())));
+                        period(end.hasJunkDays(), end.getJunkDays())),
+                List.of());
     }
 
     private static Optional<ExpiryPeriod> period(boolean isSet, int days) {

@@ -1,12 +1,10 @@
 package io.culver.node.transfer.move;
 
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.StoredCredential;
+import io.culver.accounts.store.Registry;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.store.ExpirySetting;
-import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -14,7 +12,7 @@ import io.culver.model.EntryHash;
 import io.culver.model.LoginName;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
-import java.time.Instant;
+import io.culver.node.record.AccountRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -66,26 +64,30 @@ public sealed interface AccountPart {
     record UidlPage(UidlPages.Page page) implements AccountPart {}
 
     /**
+     * One of the account's rows of the registry.
+     *
+     * @param content what it has, in words
+     */
+    record Row(Registry.Row row, String content) implements AccountPart {}
+
+    /** Something that the account had, and that cannot go with it, in words. */
+    record Dropped(String content) implements AccountPart {}
+
+    /**
      * The last part.
      *
      * @param head last entry of the log
      * @param hash of that entry; absent if there is none
-     * @param logins the encoded login history
-     * @param retention absent if the account never had a setting of its own
+     * @param record its pages of UIDLs are not encoded, as they have come before
      */
     record End(
-            DirectoryEntry entry,
+            AccountRecord record,
             ModSeq head,
             Optional<EntryHash> hash,
-            Optional<Checkpoint> checkpoint,
-            List<StoredCredential> credentials,
-            Optional<Octets> logins,
-            Optional<Instant> lastLogin,
-            Optional<RetentionSetting> retention,
-            ExpirySetting expiry)
+            Optional<Checkpoint> checkpoint)
             implements AccountPart {
-        public End {
-            credentials = List.copyOf(credentials);
+        public DirectoryEntry entry() {
+            return record.entry();
         }
     }
 }

@@ -1,8 +1,8 @@
 package io.culver.node.transfer.move;
 
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
@@ -20,10 +20,17 @@ import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryHash;
+import io.culver.model.GroupName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.node.record.AccountRecord;
+import io.culver.node.record.AccountRecords;
+import io.culver.node.record.DeclaredRows;
+import io.culver.storage.catalogue.Catalogue;
+import io.culver.storage.catalogue.Fate;
+import io.culver.storage.catalogue.Section;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,11 +50,14 @@ public final class AccountReader {
     private final AccountOwners owners;
     private final Store store;
     private final AccountStore accounts;
+    private final DeclaredRows rows;
 
-    public AccountReader(AccountOwners owners, Store store, AccountStore accounts) {
+    public AccountReader(
+            AccountOwners owners, Store store, AccountStore accounts, Catalogue catalogue) {
         this.owners = owners;
         this.store = store;
         this.accounts = accounts;
+        rows = new DeclaredRows(accounts.registry(), catalogue);
     }
 
     /**
@@ -163,8 +173,7 @@ public final class AccountReader {
                 if (failure.isPresent()) {
                     throw failure.get();
                 }
-                store.uidls().forEach(account, it -> out.accept(new AccountPart.UidlPage(it)));
-                out.accept(end(entry, head));
+                readRecord(entry, head, out);
                 return;
             }
             if (attempt == CheckpointLimits.LOAD_ATTEMPTS) {
@@ -186,16 +195,15 @@ public final class AccountReader {
         snapshot.objects()
                 .forEach((id, octets) -> out.accept(new AccountPart.CheckpointObject(id, octets)));
         out.accept(new AccountPart.Entries(state.seq(), List.of(snapshot.entry())));
-        store.uidls().forEach(account, it -> out.accept(new AccountPart.UidlPage(it)));
-        out.accept(
-                end(
-                        entry,
-                        new Head(
-                                state.seq(),
-                                Optional.empty(),
-                                Optional.of(EntryHash.of(snapshot.entry())),
-                                Optional.of(snapshot.checkpoint()),
-                                state.seq())));
+        readRecord(
+                entry,
+                new Head(
+                        state.seq(),
+                        Optional.empty(),
+                        Optional.of(EntryHash.of(snapshot.entry())),
+                        Optional.of(snapshot.checkpoint()),
+                        state.seq()),
+                out);
     }
 
     private Head head(AccountId account) {
@@ -257,17 +265,23 @@ public final class AccountReader {
         }
     }
 
-    private AccountPart.End end(DirectoryEntry entry, Head head) {
-        Optional<StoredLogins> logins = accounts.logins().find(entry.account());
-        return new AccountPart.End(
-                entry,
-                head.seq(),
-                head.hash(),
-                head.checkpoint(),
-                accounts.credentials().list(entry.account()),
-                logins.map(StoredLogins::logins),
-                logins.flatMap(StoredLogins::last),
-                store.retentions().find(entry.account()),
-                store.expiries().find(entry.account()).setting());
+    /** Reads all that is neither log nor mail, and ends the account. */
+    private void readRecord(DirectoryEntry entry, Head head, Consumer<AccountPart> out) {
+        AccountId account = entry.account();
+        for (Section section : rows.sections(it -> it.pack() == Fate.Pack.CARRIED)) {
+            rows.of(account, section)
+                    .forEach(it -> out.accept(new AccountPart.Row(it, section.content())));
+        }
+        for (Section section : rows.sections(it -> it.pack() == Fate.Pack.DROPPED)) {
+            if (rows.of(account, section).findAny().isPresent()) {
+                out.accept(new AccountPart.Dropped(section.content()));
+            }
+        }
+        for (GroupName group : new Groups(accounts).listedFor(account)) {
+            out.accept(new AccountPart.Dropped("the membership in the group " + group.value()));
+        }
+        AccountRecord record = new AccountRecords(store, accounts).read(entry);
+        record.uidls().forEach(it -> out.accept(new AccountPart.UidlPage(it)));
+        out.accept(new AccountPart.End(record, head.seq(), head.hash(), head.checkpoint()));
     }
 }

@@ -4,7 +4,6 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredCredential;
-import io.culver.accounts.store.StoredLogins;
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.contents.DeleteContents;
 import io.culver.mailbox.domain.AccountState;
@@ -18,7 +17,6 @@ import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.BlobStore;
-import io.culver.mailbox.store.ExpirySetting;
 import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -27,12 +25,18 @@ import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.model.OpId;
+import io.culver.node.record.AccountRecord;
+import io.culver.node.record.AccountRecords;
+import io.culver.node.record.DeclaredRows;
+import io.culver.storage.catalogue.Erasure;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import org.slf4j.Logger;
@@ -52,6 +56,8 @@ public final class AccountWriter implements Arrival {
     private final AccountOwners owners;
     private final Store store;
     private final AccountStore accounts;
+    private final AccountRecords records;
+    private final DeclaredRows rows;
     private final Set<AccountId> arriving;
     private final RandomGenerator random;
     private final PendingWrites writes;
@@ -80,6 +86,10 @@ public final class AccountWriter implements Arrival {
     private Optional<AccountState.Counters> given = Optional.empty();
 
     private final ForeignRights rights = new ForeignRights();
+
+    /** The contents of rows that this version does not take. */
+    private final Set<String> notTaken = new LinkedHashSet<>();
+
     private boolean isComplete;
 
     /**
@@ -93,6 +103,8 @@ public final class AccountWriter implements Arrival {
         owners = here.owners();
         store = here.store();
         accounts = here.accounts();
+        records = new AccountRecords(store, accounts);
+        rows = new DeclaredRows(accounts.registry(), here.catalogue());
         random = here.random();
         writes = new PendingWrites(here.threads());
     }
@@ -108,6 +120,12 @@ public final class AccountWriter implements Arrival {
             }
             case AccountPart.Entries it -> write(it);
             case AccountPart.UidlPage it -> store.uidls().put(account(), it.page());
+            case AccountPart.Row it -> {
+                if (!rows.accept(account(), it.row())) {
+                    notTaken.add(it.content());
+                }
+            }
+            case AccountPart.Dropped _ -> {} // the caller reports it
             case AccountPart.End it -> end(it);
         }
     }
@@ -179,11 +197,8 @@ public final class AccountWriter implements Arrival {
                 .mapToObj(EmailId::new)
                 .gather(Gatherers.windowFixed(RetentionLimits.SWEPT_AT_ONCE))
                 .forEach(some -> contents.deleteAll(id, some));
-        accounts.credentials().deleteAll(id);
-        accounts.logins().delete(id);
-        store.uidls().deleteAll(id);
-        store.retentions().delete(id);
-        store.expiries().delete(id);
+        records.delete(id);
+        rows.erase(id, Erasure.WITH_MAIL);
         accounts.directory().forgetDeletion(id);
     }
 
@@ -272,20 +287,19 @@ public final class AccountWriter implements Arrival {
         owners.claimAllRecent(id, owners.owner(id).current());
         AclIdentifiers.shares(owners.owner(id).current())
                 .recordIn(accounts.sharing(), id, end.entry().login());
-        for (StoredCredential it : end.credentials()) {
-            if (terms.keepsRights() || rights.keeps(it)) {
-                var _ = accounts.credentials().add(id, it);
-            }
-        }
-        if (end.logins().isPresent()) {
-            var logins = new StoredLogins(newId(), end.lastLogin(), end.logins().get());
-            var _ = accounts.logins().swap(id, Optional.empty(), logins);
-        }
-        end.retention().ifPresent(it -> store.retentions().put(id, it));
-        if (!end.expiry().equals(ExpirySetting.NONE)) {
-            store.expiries().put(id, end.expiry());
-        }
+        write(end.record());
         open(end.entry());
+    }
+
+    private void write(AccountRecord record) {
+        List<StoredCredential> allowed =
+                record.credentials().stream()
+                        .filter(it -> terms.keepsRights() || rights.keeps(it))
+                        .toList();
+        // The pages of UIDLs are stored already, and a new life may have extended them.
+        AccountRecord stored = records.read(record.entry());
+        records.write(
+                stored, record.withCredentials(allowed).withUidls(stored.uidls()), this::newId);
     }
 
     private void open(DirectoryEntry entry) {
@@ -314,15 +328,12 @@ public final class AccountWriter implements Arrival {
         isComplete = true;
     }
 
-    /**
-     * Returns the rights that were dropped. Fails with {@code INVALID} if the account is
-     * incomplete.
-     */
+    /** Returns what was dropped here. Fails with {@code INVALID} if the account is incomplete. */
     public List<String> finish() {
         if (!isComplete) {
             throw new MailException(MailError.INVALID, "The end of the account is missing");
         }
-        return rights.dropped();
+        return Stream.concat(rights.dropped().stream(), notTaken.stream()).toList();
     }
 
     @Override

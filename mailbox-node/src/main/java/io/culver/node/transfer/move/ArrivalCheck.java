@@ -58,7 +58,10 @@ public final class ArrivalCheck implements Arrival {
             case AccountPart.CheckpointObject it -> stage(it);
             case AccountPart.Entries it -> begun().log().append(it);
             case AccountPart.End it -> end(it);
-            case AccountPart.Content _, AccountPart.UidlPage _ -> {}
+            case AccountPart.Content _,
+                    AccountPart.UidlPage _,
+                    AccountPart.Row _,
+                    AccountPart.Dropped _ -> {}
         }
     }
 

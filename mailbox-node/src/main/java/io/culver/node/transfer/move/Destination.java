@@ -13,6 +13,7 @@ import io.culver.model.Lives;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.storage.catalogue.Catalogue;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -24,6 +25,7 @@ public record Destination(
         AccountOwners owners,
         Store store,
         AccountStore accounts,
+        Catalogue catalogue,
         AccountLives lives,
         Executor threads,
         Clock clock,

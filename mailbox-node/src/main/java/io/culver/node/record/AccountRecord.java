@@ -1,4 +1,4 @@
-package io.culver.node.site.link;
+package io.culver.node.record;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.StoredCredential;
@@ -14,7 +14,7 @@ import java.util.UUID;
 /**
  * What an account has besides its log.
  *
- * @param credentials sealed as they are stored
+ * @param credentials sealed for a standby, which has the same keys; open in a pack
  * @param logins without its version, which each site has for itself
  */
 public record AccountRecord(
@@ -29,5 +29,17 @@ public record AccountRecord(
 
     public AccountRecord {
         logins = logins.map(it -> new StoredLogins(NO_VERSION, it.last(), it.logins()));
+    }
+
+    public AccountRecord withCredentials(List<StoredCredential> others) {
+        return new AccountRecord(entry, deleted, others, logins, retention, expiry, uidls);
+    }
+
+    public AccountRecord withUidls(List<UidlPages.Page> pages) {
+        return new AccountRecord(entry, deleted, credentials, logins, retention, expiry, pages);
+    }
+
+    public AccountRecord deletedAt(Optional<Instant> time) {
+        return new AccountRecord(entry, time, credentials, logins, retention, expiry, uidls);
     }
 }
