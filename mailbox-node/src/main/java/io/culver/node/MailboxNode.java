@@ -5,6 +5,7 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.grpc.AdministrationToken;
+import io.culver.mailbox.round.Round;
 import io.culver.mailbox.search.TextSearch;
 import io.culver.mailbox.store.Store;
 import io.culver.node.access.AccessTopic;
@@ -37,6 +38,7 @@ import io.culver.node.objects.ObjectsTopic;
 import io.culver.node.objects.access.ObjectsConfig;
 import io.culver.node.past.PastTopic;
 import io.culver.node.past.history.SupportConsent;
+import io.culver.node.record.DeclaredRows;
 import io.culver.node.sieve.SieveTopic;
 import io.culver.node.site.SiteTopic;
 import io.culver.node.site.store.SiteStore;
@@ -214,6 +216,7 @@ public final class MailboxNode implements AutoCloseable {
                         new SiteTopic.Neighbours(events, tasks, transfers, past));
         dispatcher.checkBy(sites::check);
         TOPICS.forEach(it -> it.addTo(this));
+        core.accounts().accounts().deletion().add(new TopicEraser(topics, declaredRows()));
     }
 
     /**
@@ -259,6 +262,10 @@ public final class MailboxNode implements AutoCloseable {
     private static <T extends Topic> Listed<T> topic(
             Commands<T> commands, Function<MailboxNode, T> factory) {
         return new Listed<>(commands, factory);
+    }
+
+    private DeclaredRows declaredRows() {
+        return new DeclaredRows(core.accounts().store().registry(), NodeCatalogue.ALL);
     }
 
     private AccountTopic newAccountTopic() {
@@ -338,10 +345,15 @@ public final class MailboxNode implements AutoCloseable {
                 domains.audit());
     }
 
+    /** The work that the topics repeat. */
+    public List<Round> rounds() {
+        return topics.stream().flatMap(it -> it.rounds().stream()).toList();
+    }
+
     /** Starts the work in the background. To be called once the node's own services respond. */
     public void start() {
         topics.forEach(Topic::start);
-        topics.forEach(it -> it.rounds().forEach(core.node().rounds()::start));
+        rounds().forEach(core.node().rounds()::start);
         core.startSweeping();
     }
 

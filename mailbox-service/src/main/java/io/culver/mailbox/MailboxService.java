@@ -235,6 +235,7 @@ public final class MailboxService implements AutoCloseable {
                 store.retentions(),
                 store.uidls(),
                 store.expiries(),
+                store.positions().shared(),
                 accounts.accounts().deletion(),
                 owners,
                 mail.indexCopies());

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -31,7 +30,7 @@ public final class AccountDeletion {
     private final MailLifecycle mail;
     private final AccessChange.Listener listener;
     private final Clock clock;
-    private final List<Consumer<AccountId>> erasers = new CopyOnWriteArrayList<>();
+    private final List<Eraser> erasers = new CopyOnWriteArrayList<>();
 
     private final List<Watcher> watchers = new CopyOnWriteArrayList<>();
 
@@ -42,6 +41,15 @@ public final class AccountDeletion {
         void beforeClosing(AccountId account);
 
         void beforeOpening(AccountId account);
+    }
+
+    /** Deletes further data of an account that cannot be restored. Each call can be repeated. */
+    public interface Eraser {
+        /** Is called when the mail is gone. */
+        void erase(DirectoryEntry account);
+
+        /** Is called when the log is gone, too. */
+        void forget(AccountId account);
     }
 
     public AccountDeletion(
@@ -60,10 +68,7 @@ public final class AccountDeletion {
         watchers.add(watcher);
     }
 
-    /**
-     * Adds what deletes further data of an account once it cannot be restored. It can be repeated.
-     */
-    public void onErase(Consumer<AccountId> eraser) {
+    public void add(Eraser eraser) {
         erasers.add(eraser);
     }
 
@@ -82,14 +87,18 @@ public final class AccountDeletion {
      * also completes an interrupted call. Fails as {@link #delete(LoginName)}.
      */
     public void deleteNow(LoginName login) {
-        AccountId account = delete(login, mail.removedSoon(names.entry(login).account()));
-        mail.deleteContents(account);
-        store.credentials().deleteAll(account);
-        store.logins().delete(account);
-        erasers.forEach(it -> it.accept(account));
+        DirectoryEntry entry = delete(login, mail.removedSoon(names.entry(login).account()));
+        mail.deleteContents(entry.account());
+        erase(entry);
     }
 
-    private AccountId delete(LoginName login, Instant time) {
+    private void erase(DirectoryEntry entry) {
+        store.credentials().deleteAll(entry.account());
+        store.logins().delete(entry.account());
+        erasers.forEach(it -> it.erase(entry));
+    }
+
+    private DirectoryEntry delete(LoginName login, Instant time) {
         DirectoryEntry entry = names.entry(login);
         // If two accounts had the two spellings, a repeated command must not delete the second.
         boolean isOtherSpelling =
@@ -109,7 +118,7 @@ public final class AccountDeletion {
         }
         mail.deleteIndex(account);
         users.forEach(it -> store.sharing().delete(it, account));
-        return account;
+        return entry;
     }
 
     /**
@@ -174,7 +183,8 @@ public final class AccountDeletion {
                 .map(Deletion::entry);
     }
 
-    private boolean isRestorable(Deletion deletion) {
+    /** Whether the account can still be undeleted. */
+    public boolean isRestorable(Deletion deletion) {
         return mail.isWithinRetention(deletion.entry().account(), deletion.time());
     }
 
@@ -182,10 +192,10 @@ public final class AccountDeletion {
      * Deletes all that is left of an account whose mail is removed. The record of its deletion goes
      * last, so that an interrupted call is repeated.
      */
-    public void forget(AccountId account) {
-        store.credentials().deleteAll(account);
-        store.logins().delete(account);
-        erasers.forEach(it -> it.accept(account));
+    public void forget(DirectoryEntry entry) {
+        AccountId account = entry.account();
+        erase(entry);
+        erasers.forEach(it -> it.forget(account));
         store.sharing().deleteAll(account);
         groups.removeFromAll(account);
         directory.forgetDeletion(account);

@@ -230,6 +230,15 @@ public final class Groups {
         recorded(user).forEach(group -> remove(group, user));
     }
 
+    /** Removes a group with its users from all lists. Can be repeated. */
+    public void erase(GroupName group) {
+        records.owners(List.of(usersOf(group)), Integer.MAX_VALUE)
+                .forEach(it -> remove(group, it.account()));
+        index().delete(group.value());
+        indexOf(DomainName.of(group.identifier())).delete(group.value());
+        records.delete(ALL, SharingRecords.group(group));
+    }
+
     /** The groups that have users, sorted, each in one spelling. */
     public List<GroupName> list() {
         return everyName().filter(this::isListed).toList();

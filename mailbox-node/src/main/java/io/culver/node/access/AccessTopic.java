@@ -84,7 +84,7 @@ public record AccessTopic(
                         links.forget(account);
                     }
                 });
-        accounts.accounts().deletion().onErase(trail::forget);
+
         return new AccessTopic(
                 new Access(
                         store.directory(),

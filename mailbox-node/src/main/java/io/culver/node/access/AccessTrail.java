@@ -110,10 +110,6 @@ public final class AccessTrail {
         return table(account).find(account.toString()).orElse(new Steps(List.of()));
     }
 
-    void forget(AccountId account) {
-        table(account).delete(account.toString());
-    }
-
     /** In 4,096 sections, by the beginning of the random id. */
     private Table<Steps> table(AccountId account) {
         return new Table<>(registry, AccessSections.TRAIL.of(account), Steps.class);

@@ -1,6 +1,8 @@
 package io.culver.node.api;
 
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.round.Round;
+import io.culver.model.AccountId;
 import io.grpc.BindableService;
 import io.grpc.ServerServiceDefinition;
 import java.util.List;
@@ -32,6 +34,16 @@ public interface Topic {
     default List<Round> rounds() {
         return List.of();
     }
+
+    /**
+     * Deletes what the topic keeps of an account that can no longer be undeleted, as far as the
+     * catalogue does not find it. The declared rows are deleted afterwards. Can be repeated, and is
+     * also called at a standby.
+     */
+    default void erase(DirectoryEntry account) {}
+
+    /** The same in the last step of the erasure, when the account's log is gone. */
+    default void forget(AccountId account) {}
 
     /** Ends streams, so that their clients use another node. */
     default void leave() {}

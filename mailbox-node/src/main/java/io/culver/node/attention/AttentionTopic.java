@@ -1,11 +1,14 @@
 package io.culver.node.attention;
 
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
+import io.culver.model.AccountId;
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.model.login.LoginAlarm;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Table;
@@ -20,8 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the latest login alarms of each domain, and of all. A node stores them every few seconds,
@@ -32,6 +38,8 @@ public record AttentionTopic(
         implements Topic {
     public static final Commands<AttentionTopic> COMMANDS =
             new Commands<>(List.of(ListAlarms.class), Map.of());
+
+    private static final Logger log = LoggerFactory.getLogger(AttentionTopic.class);
 
     /** Of each list. */
     static final int KEPT = 50;
@@ -59,12 +67,59 @@ public record AttentionTopic(
                     var raised = new Alarm(alarm.time(), user, account.toString(), alarm.kind());
                     var _ = topic.waiting.offer(raised);
                 });
+        core.accounts().domains().watch(topic::leaving);
         return topic;
     }
 
     @Override
     public List<Round> rounds() {
         return List.of(Round.every(PERIOD, "alarms", _ -> store()));
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        remove(Optional.empty(), account.account());
+        remove(domains.domainOf(account.login()), account.account());
+    }
+
+    /** An erasure knows only the last domain of an account. */
+    private Consumer<Boolean> leaving(
+            Optional<DirectoryEntry> before, Optional<DirectoryEntry> after) {
+        Optional<DomainName> from = before.flatMap(it -> domains.domainOf(it.login()));
+        if (from.isEmpty()
+                || after.isEmpty()
+                || from.equals(domains.domainOf(after.get().login()))) {
+            return _ -> {};
+        }
+        return isMade -> {
+            try {
+                if (isMade) {
+                    remove(from, after.get().account());
+                }
+            } catch (MailException failure) {
+                log.atDebug()
+                        .setCause(failure)
+                        .log("Domain keeps the alarms of a former account; lists skip them");
+            }
+        };
+    }
+
+    private void remove(Optional<DomainName> domain, AccountId account) {
+        Table<Alarms> table = table(domain);
+        var _ = table.deleteIfDamaged(ROW);
+        var _ =
+                table.update(
+                        ROW,
+                        row ->
+                                row.map(it -> without(it, account))
+                                        .filter(it -> !it.alarms.isEmpty()));
+    }
+
+    private static Alarms without(Alarms all, AccountId account) {
+        return new Alarms(
+                all.alarms.stream()
+                        .filter(it -> !it.accountId.equals(account.toString()))
+                        .toList());
     }
 
     void store() {

@@ -64,11 +64,10 @@ public record UploadedBlobs(ChunkedFiles files, Registry registry, Clock clock) 
                         new MailException(MailError.NO_SUCH_MESSAGE, "There is no such blob"));
     }
 
-    public void forget(AccountId user) {
+    public void deleteFiles(AccountId user) {
         table(user)
                 .findIfSound(user.toString())
                 .ifPresent(row -> row.uploads.forEach(it -> files.delete(it.file)));
-        table(user).delete(user.toString());
     }
 
     private Table<Listing> table(AccountId user) {

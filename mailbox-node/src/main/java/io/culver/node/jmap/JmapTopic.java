@@ -1,6 +1,7 @@
 package io.culver.node.jmap;
 
 import io.culver.accounts.directory.NameForms;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
@@ -33,7 +34,8 @@ import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
 /** Uploads, sending, vacation responses and Web Push. */
-public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Round> rounds)
+public record JmapTopic(
+        ServerServiceDefinition service, Webhooks http, UploadedBlobs uploads, List<Round> rounds)
         implements Topic {
     public static JmapTopic of(
             MailboxService core,
@@ -68,20 +70,13 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Rou
         core.hooks().onCommit(own);
         core.hooks().onCommit(new GuestPushSender(pushes, guests));
         core.accounts().domains().watch(own);
-        core.accounts()
-                .accounts()
-                .deletion()
-                .onErase(it -> {
-                    uploads.forget(it);
-                    counts.forget(it);
-                    pushes.forget(it);
-                    guests.forget(it);
-                });
+
         return new JmapTopic(
                 ServerInterceptors.intercept(
                         new JmapUsersGrpcService(uploads, sender, vacations, pushes, guests),
                         new CallingLogin(core.accounts().grants())),
                 http,
+                uploads,
                 List.of(new PushExpiry(pushes, guests).round()));
     }
 
@@ -110,6 +105,11 @@ public record JmapTopic(ServerServiceDefinition service, Webhooks http, List<Rou
     @Override
     public List<ServerServiceDefinition> userServices() {
         return List.of(service);
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        uploads.deleteFiles(account.account());
     }
 
     @Override

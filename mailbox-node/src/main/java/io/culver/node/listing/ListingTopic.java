@@ -2,6 +2,7 @@ package io.culver.node.listing;
 
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
@@ -36,7 +37,7 @@ public record ListingTopic(
         Registry registry = core.accounts().store().registry();
         var people = new People(registry, core.accounts().domains());
         core.accounts().domains().watch(people);
-        core.accounts().accounts().deletion().onErase(people::forget);
+
         return new ListingTopic(
                 core.mail().owners(),
                 core.accounts().domains(),
@@ -45,5 +46,10 @@ public record ListingTopic(
                 new NearlyFull(core.mail().owners(), jobs),
                 people,
                 new AccountIds(core.accounts().names(), registry, access.access(), core.threads()));
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        people.unlist(account);
     }
 }

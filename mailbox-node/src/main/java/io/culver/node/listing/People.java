@@ -58,8 +58,9 @@ public record People(Registry registry, HostedDomains domains) implements Direct
                 NameList::delete);
     }
 
-    void forget(AccountId account) {
-        table(account).delete(account.toString());
+    /** Removes what an interrupted deletion has left in the index. */
+    void unlist(DirectoryEntry deleted) {
+        index(deleted, words(nameOf(deleted.account())), NameList::delete);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.culver.node.mailbox;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.model.AccountId;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.OwnPassword;
@@ -13,7 +14,11 @@ import java.util.Map;
 
 /** Mailboxes, and who shares them. */
 public record MailboxTopic(
-        AccountOwners owners, AclIdentifiers identifiers, Access access, OwnPassword ownPassword)
+        AccountOwners owners,
+        AclIdentifiers identifiers,
+        Access access,
+        OwnPassword ownPassword,
+        GivenShares given)
         implements Topic {
     public static final Commands<MailboxTopic> COMMANDS =
             new Commands<>(
@@ -37,6 +42,20 @@ public record MailboxTopic(
                 core.mail().owners(),
                 core.mail().identifiers(),
                 access.access(),
-                access.ownPassword());
+                access.ownPassword(),
+                givenShares(core));
+    }
+
+    public static GivenShares givenShares(MailboxService core) {
+        return new GivenShares(
+                core.mail().owners(),
+                core.accounts().store().sharing(),
+                core.copy(),
+                core.threads());
+    }
+
+    @Override
+    public void forget(AccountId account) {
+        given.end(account);
     }
 }

@@ -51,7 +51,7 @@ public final class NoticeTopic implements Topic {
     public NoticeTopic(MailboxService core, Timelines timelines, Optional<NoticeConfig> config) {
         this.core = core;
         this.timelines = timelines;
-        core.accounts().accounts().deletion().onErase(it -> table(it).delete(it.toString()));
+
         config.ifPresent(it -> {
             var removals = new Removals(it.messages());
             core.hooks().onCommit(removals);

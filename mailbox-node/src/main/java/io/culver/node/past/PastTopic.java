@@ -77,7 +77,7 @@ public record PastTopic(
                         core.mail().settings()::retention,
                         core.node().clock());
         core.hooks().onUndelivered(undelivered::add);
-        core.accounts().accounts().deletion().onErase(undelivered::forget);
+
         return new PastTopic(
                 owners,
                 new AccountHistory(owners, groups),

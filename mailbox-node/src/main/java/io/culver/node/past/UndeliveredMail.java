@@ -148,11 +148,6 @@ public record UndeliveredMail(
         return clock.instant().minus(Collections.min(List.of(LONGEST, retention.apply(account))));
     }
 
-    void forget(AccountId account) {
-        days(account).all().forEach(it -> days(account).delete(it.getKey()));
-        accounts(sliceOf(account)).delete(account.toString());
-    }
-
     Round sweeping() {
         return Round.every(
                         BETWEEN_SWEEPS,

@@ -3,6 +3,7 @@ package io.culver.node.task;
 import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.round.Round;
@@ -65,7 +66,7 @@ public record TaskTopic(
                 tasks.cancelAll(account);
             }
         });
-        accounts.deletion().onErase(account -> tasks.erase(account, files));
+
         return new TaskTopic(rows, tasks, runner, dispatcher, access.access(), files, node.clock());
     }
 
@@ -85,6 +86,11 @@ public record TaskTopic(
     @Override
     public List<Round> rounds() {
         return List.of(runner.round(), TaskSweep.round(rows, clock));
+    }
+
+    @Override
+    public void erase(DirectoryEntry account) {
+        tasks.erase(account.account(), files);
     }
 
     @Override

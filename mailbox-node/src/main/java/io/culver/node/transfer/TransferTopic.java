@@ -3,10 +3,12 @@ package io.culver.node.transfer;
 import io.culver.accounts.directory.AccountNames;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailParts;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.model.MailException;
 import io.culver.node.api.Commands;
 import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.StoredFiles;
@@ -19,11 +21,15 @@ import io.culver.node.transfer.move.Destination;
 import io.culver.node.walk.AllAccounts;
 import io.culver.sieve.SieveLanguage;
 import io.culver.storage.catalogue.Catalogue;
+import io.culver.transfer.migration.SourceFiles;
 import io.grpc.BindableService;
+import java.io.IOException;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Imports, exports and moves. */
 public record TransferTopic(
@@ -39,6 +45,8 @@ public record TransferTopic(
         AccountOwners owners,
         List<BindableService> operatorServices)
         implements Topic {
+    private static final Logger log = LoggerFactory.getLogger(TransferTopic.class);
+
     public static final Commands<TransferTopic> COMMANDS =
             new Commands<>(
                     List.of(
@@ -107,5 +115,20 @@ public record TransferTopic(
         return List.of(
                 new FollowingGrpcService(names, followed, mail.identifiers()),
                 new AccountMovesGrpcService(names, here, node.streaming()));
+    }
+
+    /** The records of the command {@code import} are files in this node's data directory. */
+    @Override
+    public void erase(DirectoryEntry account) {
+        try {
+            SourceFiles.in(process.data()).delete(account.account());
+        } catch (IOException | MailException failure) {
+            // A directory without permission must not keep all other data of all accounts.
+            log.atWarn()
+                    .addKeyValue("account", account.account())
+                    .addKeyValue("reason", failure.getMessage())
+                    .log(
+                            "Records of an erased account's imports may stay; delete them in migration/");
+        }
     }
 }

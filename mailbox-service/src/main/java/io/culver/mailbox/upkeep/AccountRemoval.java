@@ -6,6 +6,7 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.store.ExpiryRows;
 import io.culver.mailbox.store.RetentionSettings;
+import io.culver.mailbox.store.SharedPositionRows;
 import io.culver.mailbox.store.UidlPages;
 import io.culver.model.AccountId;
 import java.util.Optional;
@@ -22,6 +23,7 @@ public final class AccountRemoval {
     private final RetentionSettings retentions;
     private final UidlPages uidls;
     private final ExpiryRows expiries;
+    private final SharedPositionRows positions;
     private final AccountDeletion accounts;
     private final AccountOwners owners;
     private final IndexCopies copies;
@@ -30,12 +32,14 @@ public final class AccountRemoval {
             RetentionSettings retentions,
             UidlPages uidls,
             ExpiryRows expiries,
+            SharedPositionRows positions,
             AccountDeletion accounts,
             AccountOwners owners,
             IndexCopies copies) {
         this.retentions = retentions;
         this.uidls = uidls;
         this.expiries = expiries;
+        this.positions = positions;
         this.accounts = accounts;
         this.owners = owners;
         this.copies = copies;
@@ -60,7 +64,8 @@ public final class AccountRemoval {
             uidls.deleteAll(account);
             retentions.delete(account);
             expiries.delete(account);
-            accounts.forget(account);
+            positions.find(account).ifPresent(it -> positions.delete(account, it));
+            accounts.forget(deletion.entry());
             log.atInfo().addKeyValue("account", account).log("Data of a deleted account removed");
         }
     }

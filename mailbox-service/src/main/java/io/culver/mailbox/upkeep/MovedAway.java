@@ -17,7 +17,6 @@ public record MovedAway(Registry registry, AccountLog log, AccountLives lives)
         implements AccountDeletion.Watcher {
     public void watch(AccountDeletion deletion) {
         deletion.add(this);
-        deletion.onErase(this::forget);
     }
 
     @Override

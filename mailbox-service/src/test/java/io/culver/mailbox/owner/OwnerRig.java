@@ -165,7 +165,13 @@ public final class OwnerRig {
         var copies = new IndexCopies(store.indexManifests(), files, clock, random);
         var deletion = new AccountDeletion(store.accounts(), mail(node), (_, _) -> {}, clock);
         return new AccountRemoval(
-                store.retentions(), store.uidls(), store.expiries(), deletion, node, copies);
+                store.retentions(),
+                store.uidls(),
+                store.expiries(),
+                store.positions().shared(),
+                deletion,
+                node,
+                copies);
     }
 
     public AccountLogLifecycle mail(AccountOwners node) {

@@ -30,7 +30,6 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -259,13 +258,14 @@ public final class PushGuests {
 
     void dropExpired(SectionName section) {
         Table<Listed> table = table(section);
-        Predicate<Listed> lasts = it -> lasting(Optional.of(it)).findAny().isPresent();
         table.stream()
-                .filter(it -> !lasts.test(it.getValue()))
-                .forEach(it -> table.update(it.getKey(), row -> row.filter(lasts)));
+                .filter(it ->
+                        lasting(Optional.of(it.getValue())).count() < it.getValue().guests.size())
+                .forEach(it -> table.update(it.getKey(), this::withoutExpired));
     }
 
-    public void forget(AccountId account) {
-        table(account).delete(account.toString());
+    /** An expired entry may be the last trace of an erased guest. */
+    private Optional<Listed> withoutExpired(Optional<Listed> row) {
+        return Optional.of(lasting(row).toList()).filter(it -> !it.isEmpty()).map(Listed::new);
     }
 }

@@ -274,12 +274,7 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
                     account,
                     push -> credential.equals(SessionEnd.ALL) || belongsTo(push, credential));
         } catch (MailException _) {
-            forget(account);
+            table(account).delete(account.toString());
         }
-    }
-
-    /** Deletes an account's row, even if it is damaged. */
-    public void forget(AccountId account) {
-        table(account).delete(account.toString());
     }
 }

@@ -56,10 +56,6 @@ public record SentCounts(Registry registry, int perHour) {
                         .toList());
     }
 
-    public void forget(AccountId account) {
-        table(account).delete(account.toString());
-    }
-
     private Table<Hour> table(AccountId account) {
         return new Table<>(registry, SendingSections.SENT.of(account), Hour.class);
     }

@@ -1,0 +1,27 @@
+package io.culver.node;
+
+import io.culver.accounts.directory.AccountDeletion;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
+import io.culver.node.api.Topic;
+import io.culver.node.record.DeclaredRows;
+import io.culver.storage.catalogue.Erasure;
+import java.util.List;
+
+/**
+ * Erases an account in all topics. They go first, as the declared rows tell them what else there
+ * is.
+ */
+record TopicEraser(List<Topic> topics, DeclaredRows rows) implements AccountDeletion.Eraser {
+    @Override
+    public void erase(DirectoryEntry account) {
+        topics.forEach(it -> it.erase(account));
+        rows.erase(account.account(), Erasure.WITH_MAIL);
+    }
+
+    @Override
+    public void forget(AccountId account) {
+        topics.forEach(it -> it.forget(account));
+        rows.erase(account, Erasure.WITH_LOG);
+    }
+}
