@@ -2,7 +2,6 @@
 @import io.culver.http.console.page.Devices
 @import io.culver.http.console.page.Sentences
 @import io.culver.http.console.text.Words
-@import io.culver.node.access.AccessTrail
 @import io.culver.node.login.ListAppPasswords
 @import io.culver.node.login.ListLogins
 @import io.culver.node.login.ListSessions
@@ -15,6 +14,8 @@
 @import io.culver.node.sieve.DeactivateScript
 @import io.culver.node.sieve.ListRules
 @import io.culver.node.sieve.RemoveRule
+@import io.culver.node.trail.AccessTrail
+@import io.culver.node.trail.TrailLimits
 @import java.util.List
 @param Visit v
 @param Words t
@@ -22,7 +23,7 @@
 @param ListSessions.Listed sessions
 @param ShowSecondFactor.Shown factor
 @param List<ListAppPasswords.Entry> passwords
-@param List<AccessTrail.Step> trail
+@param AccessTrail.Steps trail
 @param List<Devices.Entry> devices
 @param List<Share> shares = List.of()
 @param Consent consent = null
@@ -60,6 +61,10 @@
                     @template.part.removable(v, t.say("safety.script", filters.otherForwards()),
                         v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
                 @endif
+                @if(!filters.discarding().isEmpty())
+                    @template.part.removable(v, t.say("safety.discarding", filters.discarding()),
+                        v.action("/safety/stop-script"), null, v.may(DeactivateScript.class), "safety.stop-script")
+                @endif
             @endif
             @for(var it : shares)
                 @if(!it.negative())
@@ -94,18 +99,26 @@
             </div>
         `)
     @endif
-    @if(!trail.isEmpty())
+    @if(!trail.changes().isEmpty())
         @template.part.card(v, "access.title", content = @`
             <div class="card-body">
                 <ol class="timeline">
-                    @for(var it : trail)
+                    @for(var it : trail.changes())
                         <li>
                             ${sentences.change(it)}
-                            <div class="details"><span>${t.name(it.time())}</span><span>${sentences.author(it)}</span></div>
+                            <div class="details">
+                                <span>${t.name(it.time())}</span><span>${sentences.author(it)}</span>
+                                @if(it.repeated().isPresent())
+                                    <span>${t.say("access.repeated", it.repeated().get().count(), it.repeated().get().first())}</span>
+                                @endif
+                                @if(it.abridged())<span class="text-danger-emphasis">${t.text("access.abridged")}</span>@endif
+                            </div>
                         </li>
                     @endfor
                 </ol>
+                <p class="form-text mb-0">${t.say("access.kept", TrailLimits.DAYS)}</p>
             </div>
+            @template.part.more(v, trail.next(), v.link("/safety"))
         `)
     @endif
     @template.part.card(v, "devices.programs", content = @`

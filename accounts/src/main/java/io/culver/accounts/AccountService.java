@@ -2,9 +2,11 @@ package io.culver.accounts;
 
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.credential.CredentialChange;
 import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.SealedCredentials;
 import io.culver.accounts.credential.SecondFactors;
+import io.culver.accounts.directory.AccessChange;
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.EquivalentNames;
 import io.culver.accounts.directory.LoginsByAccountId;
@@ -34,6 +36,7 @@ import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.throttle.Throttle;
+import io.culver.model.AccountId;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -66,6 +69,7 @@ public final class AccountService implements AutoCloseable {
     private final LoginHistory logins;
     private final LoginsByAccountId names;
     private final NameForms forms;
+    private final CredentialRepository credentials;
     private final AppPasswords appPasswords;
     private final SecondFactors secondFactors;
     private final ActingUsers actingUsers;
@@ -103,13 +107,13 @@ public final class AccountService implements AutoCloseable {
                         store.grants(), config.credentialKeys(), accounts::requireUpgraded);
         grants = new Grants(grantRecords, clock, random);
         revoked = new RevokedLogins(grants, node.sessions());
-        accounts.onAccessChange(revoked);
-        var credentials = new CredentialRepository(store.credentials());
+        credentials = new CredentialRepository(store.credentials());
+        accounts.onAccessChange(this::accessChanged);
         appPasswords =
                 new AppPasswords(credentials, node.threads(), revoked::revoked, clock, random);
         secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
         actingUsers = new ActingUsers(credentials, revoked::revoked);
-        ScramLogins scram = scram(config.scram(), node, credentials);
+        ScramLogins scram = scram(config.scram(), node);
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
         var external = new ExternalLogins(identities, store.directory(), accounts);
         var byPassword =
@@ -132,6 +136,13 @@ public final class AccountService implements AutoCloseable {
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, identities));
+    }
+
+    private void accessChanged(AccountId account, AccessChange change) {
+        if (change == AccessChange.PASSWORD) {
+            credentials.announce(account, CredentialChange.PASSWORD_CHANGED);
+        }
+        revoked.changed(account, change);
     }
 
     private HostedDomains domains(AccountStore plain, MailLifecycle mail, AccountEnvironment node) {
@@ -172,8 +183,7 @@ public final class AccountService implements AutoCloseable {
                 node.streams());
     }
 
-    private ScramLogins scram(
-            boolean isEnabled, AccountEnvironment node, CredentialRepository credentials) {
+    private ScramLogins scram(boolean isEnabled, AccountEnvironment node) {
         var scram =
                 new ScramLogins(
                         isEnabled,
@@ -224,6 +234,11 @@ public final class AccountService implements AutoCloseable {
 
     public Passwords passwords() {
         return passwords;
+    }
+
+    /** Sets who is notified of the changes that this node makes, by whatever call. */
+    public void onCredentialChange(CredentialChange.Listener listener) {
+        credentials.onChange(listener);
     }
 
     public AppPasswords appPasswords() {

@@ -26,6 +26,7 @@ import io.culver.node.event.EventTopic;
 import io.culver.node.expiry.ExpiryTopic;
 import io.culver.node.file.FileTopic;
 import io.culver.node.group.GroupTopic;
+import io.culver.node.grpc.ExportedMessages;
 import io.culver.node.grpc.OperationsGrpcService;
 import io.culver.node.jmap.JmapTopic;
 import io.culver.node.lastbackup.LastBackupTopic;
@@ -44,6 +45,7 @@ import io.culver.node.site.SiteTopic;
 import io.culver.node.site.store.SiteStore;
 import io.culver.node.spam.SpamTopic;
 import io.culver.node.task.TaskTopic;
+import io.culver.node.trail.TrailTopic;
 import io.culver.node.transfer.TransferTopic;
 import io.culver.node.upkeep.UpkeepTopic;
 import io.culver.node.walk.WalkTopic;
@@ -70,6 +72,7 @@ public final class MailboxNode implements AutoCloseable {
                     topic(Commands.none(), it -> it.walks),
                     topic(ObjectsTopic.COMMANDS, it -> it.objects),
                     topic(EventTopic.COMMANDS, it -> it.events),
+                    topic(TrailTopic.COMMANDS, it -> it.history),
                     topic(AccessTopic.COMMANDS, it -> it.access),
                     topic(FileTopic.COMMANDS, it -> it.files),
                     topic(TaskTopic.COMMANDS, it -> it.tasks),
@@ -94,7 +97,8 @@ public final class MailboxNode implements AutoCloseable {
                                             it.files.files(),
                                             it.settings.relay(),
                                             it.settings.outside(),
-                                            it.walks.accounts().jobs())),
+                                            it.walks.accounts().jobs(),
+                                            it.history.trail())),
                     topic(GroupTopic.COMMANDS, it -> GroupTopic.of(it.core, it.access.access())),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
@@ -134,6 +138,7 @@ public final class MailboxNode implements AutoCloseable {
     private final WalkTopic walks;
     private final ObjectsTopic objects;
     private final EventTopic events;
+    private final TrailTopic history;
     private final AccessTopic access;
     private final FileTopic files;
     private final TaskTopic tasks;
@@ -186,11 +191,13 @@ public final class MailboxNode implements AutoCloseable {
         backups = BackupTopic.of(core, buckets, renewals, walks.accounts());
         objects = ObjectsTopic.of(core, buckets, walks.accounts().jobs());
         events = EventTopic.of(core, settings.outside(), walks.accounts());
+        history = TrailTopic.of(core, () -> site.site().known().serves());
         access =
                 AccessTopic.of(
                         core,
                         events,
                         it -> consent.until(it).isPresent(),
+                        history.trail(),
                         settings.throttle(),
                         settings.console());
         files = FileTopic.of(core);
@@ -207,7 +214,8 @@ public final class MailboxNode implements AutoCloseable {
                         process,
                         settings.outside(),
                         settings.sieve(),
-                        walks.accounts());
+                        walks.accounts(),
+                        history.trail());
         sites =
                 new SiteTopic(
                         core,
@@ -297,6 +305,10 @@ public final class MailboxNode implements AutoCloseable {
         return dispatcher;
     }
 
+    public TrailTopic history() {
+        return history;
+    }
+
     public AccessTopic access() {
         return access;
     }
@@ -330,6 +342,7 @@ public final class MailboxNode implements AutoCloseable {
         List<BindableService> ofTopics =
                 topics.stream().flatMap(it -> it.operatorServices().stream()).toList();
         var all = new ArrayList<>(core.administrationServices(token, ofTopics));
+        all.replaceAll(it -> ServerInterceptors.intercept(it, new ExportedMessages(history)));
         all.add(core.serving(operations().forOperator(token)));
         return all;
     }

@@ -17,6 +17,7 @@ import io.culver.node.notice.NoticeSections;
 import io.culver.node.past.PastSections;
 import io.culver.node.site.store.SiteSections;
 import io.culver.node.task.TaskSections;
+import io.culver.node.trail.TrailSections;
 import io.culver.node.transfer.TransferSections;
 import io.culver.storage.catalogue.Catalogue;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class NodeCatalogue {
                                     AccountSections.ALL,
                                     CoreSections.ALL,
                                     AccessSections.ALL,
+                                    TrailSections.ALL,
                                     AttentionSections.ALL,
                                     BackupSections.ALL,
                                     DomainSections.ALL,

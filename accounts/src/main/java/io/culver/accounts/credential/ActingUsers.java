@@ -18,11 +18,14 @@ public final class ActingUsers {
     /** Lets the user of this account act for others from now on. */
     public void add(AccountId account) {
         credentials.put(account, new ActsForOthers());
+        credentials.announce(account, CredentialChange.ACTS_FOR_OTHERS_ON);
     }
 
     /** Revokes this right, and ends the user's sessions for others. */
     public void remove(AccountId account) {
-        var _ = credentials.delete(account, ActsForOthers.ID);
+        if (credentials.delete(account, ActsForOthers.ID)) {
+            credentials.announce(account, CredentialChange.ACTS_FOR_OTHERS_OFF);
+        }
         onRevocation.accept(account, ActsForOthers.ID);
     }
 

@@ -71,6 +71,7 @@ public final class AppPasswords {
         if (!credentials.add(account, new App(password, digest))) {
             throw new IllegalStateException("a random id was used before: " + id);
         }
+        credentials.announce(account, CredentialChange.APP_PASSWORD_ADDED, terms.name());
         return secret;
     }
 
@@ -95,7 +96,9 @@ public final class AppPasswords {
         }
         for (String id : ids) {
             onRevocation.accept(account, id);
-            var _ = credentials.delete(account, id);
+            if (credentials.delete(account, id)) {
+                credentials.announce(account, CredentialChange.APP_PASSWORD_REVOKED, name);
+            }
             onRevocation.accept(account, id); // for logins since the first call
         }
     }

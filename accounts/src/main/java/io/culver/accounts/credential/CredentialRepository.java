@@ -15,9 +15,23 @@ import java.util.function.Function;
 /** Reads and writes each {@link ExtraCredential}: encodes it for the store, and decodes it. */
 public final class CredentialRepository {
     private final CredentialStore store;
+    private volatile CredentialChange.Listener listener = (_, _, _) -> {};
 
     public CredentialRepository(CredentialStore store) {
         this.store = store;
+    }
+
+    public void onChange(CredentialChange.Listener other) {
+        listener = other;
+    }
+
+    /** Reports a change that is stored. To be called before sessions are ended, which can fail. */
+    public void announce(AccountId account, CredentialChange change) {
+        announce(account, change, "");
+    }
+
+    void announce(AccountId account, CredentialChange change, String name) {
+        listener.changed(account, change, name);
     }
 
     /** All credentials of an account: one read of the store. */

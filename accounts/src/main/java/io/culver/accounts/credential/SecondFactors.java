@@ -45,6 +45,7 @@ public final class SecondFactors {
 
     private void require(AccountId account, Octets seed) {
         credentials.put(account, new SecondFactor(seed, 0, List.of()));
+        credentials.announce(account, CredentialChange.SECOND_FACTOR_ON);
         onRevocation.accept(account, Identity.PASSWORD);
     }
 
@@ -87,6 +88,7 @@ public final class SecondFactors {
                         MailError.UNAVAILABLE,
                         "The second factor is being changed by others; try again");
             }
+            credentials.announce(account, CredentialChange.SECOND_FACTOR_ON);
         }
         onRevocation.accept(account, Identity.PASSWORD);
     }
@@ -145,6 +147,7 @@ public final class SecondFactors {
             throw new MailException(
                     MailError.CANNOT, "Recovery codes need a second factor with one-time codes");
         }
+        credentials.announce(account, CredentialChange.RECOVERY_CODES_MADE);
         return codes.stream().map(Secret::of).toList();
     }
 
@@ -154,7 +157,9 @@ public final class SecondFactors {
 
     /** Accepts the password alone from now on. */
     public void remove(AccountId account) {
-        var _ = credentials.delete(account, SecondFactor.ID);
+        if (credentials.delete(account, SecondFactor.ID)) {
+            credentials.announce(account, CredentialChange.SECOND_FACTOR_OFF);
+        }
     }
 
     /** Separates a one-time code from the password that a client has given. */

@@ -5,6 +5,7 @@ import io.culver.accounts.password.Passwords;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -19,6 +20,7 @@ import io.culver.proto.log.AuditLine;
 import io.culver.proto.log.LogFacts;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Finds out who logs in. */
@@ -28,6 +30,7 @@ public final class Authenticator {
     private final ScramLogins scram;
     private final ExternalLogins external;
     private final ActingUsers actingUsers;
+    private volatile BiConsumer<AccountId, LoginName> actingListener = (_, _) -> {};
 
     public Authenticator(
             AccountDirectory directory,
@@ -40,6 +43,11 @@ public final class Authenticator {
         this.scram = scram;
         this.external = external;
         this.actingUsers = actingUsers;
+    }
+
+    /** The listener gets each account to which another user logs in, and that user. */
+    public void onActing(BiConsumer<AccountId, LoginName> listener) {
+        actingListener = listener;
     }
 
     /** Absent unless browsers can log in at an OpenID provider. */
@@ -105,6 +113,7 @@ public final class Authenticator {
                 .with("user.effective.name", acting.user().value())
                 .with(LogFacts.ACCOUNT, acting.account().toString())
                 .log("Acts for another user");
+        actingListener.accept(acting.account(), identity.user());
         return acting;
     }
 

@@ -8,6 +8,7 @@ import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Ends sessions whose credential or account is no longer valid, or that the operator ends: at once
@@ -17,6 +18,7 @@ public final class RevokedLogins implements AccessChange.Listener {
     private final Grants grants;
     private final OpenSessions sessions;
     private volatile BiConsumer<AccountId, String> listener = (_, _) -> {};
+    private volatile Consumer<AccountId> commandListener = _ -> {};
 
     public RevokedLogins(Grants grants, OpenSessions sessions) {
         this.grants = grants;
@@ -42,6 +44,13 @@ public final class RevokedLogins implements AccessChange.Listener {
         listener = other;
     }
 
+    /**
+     * The listener gets each account of which {@link #end(SessionFilter)} has ended all sessions.
+     */
+    public void onEndByCommand(Consumer<AccountId> other) {
+        commandListener = other;
+    }
+
     /** The number of ended sessions, and of front ends that did not respond. */
     public record Ended(int sessions, int silentFrontEnds) {}
 
@@ -51,6 +60,7 @@ public final class RevokedLogins implements AccessChange.Listener {
         int silent = sessions.list(filter, page -> selected.addAndGet(page.size()));
         if (filter instanceof SessionFilter.OfAccount(var account)) {
             endAll(account, SessionEndReason.OPERATOR);
+            commandListener.accept(account);
         } else {
             sessions.end(filter, SessionEndReason.OPERATOR);
         }

@@ -71,6 +71,11 @@ public record Identity(
 
     /** The account whose user acts for {@code user}; empty if the user logged in themselves. */
     public Optional<AccountId> actingAccount() {
+        return actingAccountIn(credential);
+    }
+
+    /** The same for the credential of a login. */
+    public static Optional<AccountId> actingAccountIn(String credential) {
         return credential.startsWith(BY)
                 ? Optional.of(new AccountId(UUID.fromString(credential.substring(BY.length()))))
                 : Optional.empty();

@@ -25,8 +25,5 @@ public final class AccessLimits {
     /** Of one administrator, whose row each call reads. */
     static final int DOMAINS = 500;
 
-    /** Changes of access that an account keeps. */
-    static final int TRAIL = 50;
-
     private AccessLimits() {}
 }

@@ -1,6 +1,5 @@
 package io.culver.node.access;
 
-import static io.culver.storage.catalogue.Fate.Pack.CARRIED;
 import static io.culver.storage.catalogue.Fate.Pack.DROPPED;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
 import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
@@ -13,14 +12,6 @@ import java.util.List;
 
 /** What the registry stores for administrators and the ways into an account. */
 public final class AccessSections {
-    static final Section TRAIL =
-            new Section(
-                    "access-XYZ",
-                    Section.ACCOUNT_ID,
-                    "the history of access",
-                    Bound.readByName("N / 4,096"),
-                    Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL));
-
     static final Section ADMINISTRATORS =
             new Section(
                     "administrator",
@@ -62,13 +53,7 @@ public final class AccessSections {
                     Fate.ofAccount(LOCAL, DROPPED, Erasure.WITH_MAIL));
 
     public static final List<Section> ALL =
-            List.of(
-                    TRAIL,
-                    ADMINISTRATORS,
-                    LINKED_ACCOUNTS,
-                    ADMINISTRATORS_OF,
-                    CONSOLE,
-                    LOGIN_LINKS);
+            List.of(ADMINISTRATORS, LINKED_ACCOUNTS, ADMINISTRATORS_OF, CONSOLE, LOGIN_LINKS);
 
     private AccessSections() {}
 }

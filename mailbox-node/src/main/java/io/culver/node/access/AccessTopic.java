@@ -14,6 +14,7 @@ import io.culver.model.login.ThrottleLimits;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
+import io.culver.node.trail.AccessTrail;
 import java.time.Clock;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +45,6 @@ public record AccessTopic(
                             RemoveAdministrator.class,
                             RenewToken.class,
                             ShowCaller.class,
-                            ShowAccessTrail.class,
                             LogIn.class,
                             LogOut.class,
                             BeginSingleSignOn.class,
@@ -66,6 +66,7 @@ public record AccessTopic(
             MailboxService core,
             EventTopic events,
             Consents consents,
+            AccessTrail trail,
             ThrottleLimits limits,
             ConsoleConfig config) {
         AccountService accounts = core.accounts();
@@ -75,7 +76,7 @@ public record AccessTopic(
         var administrators =
                 new Administrators(store.registry(), core.node().peers(), clock, random);
         var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
-        var trail = new AccessTrail(store.registry(), clock);
+
         var links = new LoginLinks(store.registry(), clock, random);
         accounts.accounts()
                 .onAccessChange((account, change) -> {

@@ -14,6 +14,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
+import io.culver.node.trail.AccessTrail;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

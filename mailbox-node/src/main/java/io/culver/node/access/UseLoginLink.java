@@ -11,6 +11,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
+import io.culver.node.trail.AccessTrail;
 import java.util.Optional;
 
 /**

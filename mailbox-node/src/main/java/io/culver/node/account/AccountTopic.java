@@ -12,7 +12,6 @@ import io.culver.mailbox.upkeep.MailSettings;
 import io.culver.mailbox.watch.FrontEndSessions;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.StoredFiles;
@@ -42,7 +41,6 @@ public record AccountTopic(
         FrontEndSessions frontEnds,
         Executor threads,
         Access access,
-        AccessTrail trail,
         OwnPassword ownPassword,
         MailExpiry expiry,
         StoredFiles files,
@@ -98,7 +96,6 @@ public record AccountTopic(
                 core.watches().sessions(),
                 core.threads(),
                 access.access(),
-                access.trail(),
                 access.ownPassword(),
                 expiry,
                 transfers.files(),

@@ -7,7 +7,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NewAccount;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,9 +42,13 @@ final class NewPasswords implements FileRun.Step {
         if (line <= done) {
             Passwords.check(HashSchemes.unwrap(account.credential()));
         } else {
-            on.accounts().setPassword(login, account.credential());
+            // The lines of a file run on threads of their own, which do not know the caller.
+            var _ =
+                    on.onBehalf(() -> {
+                        on.accounts().setPassword(login, account.credential());
+                        return id;
+                    });
             log(login, "");
-            on.topic().trail().record(on.caller(), id, AccessTrail.Kind.PASSWORD_CHANGED);
         }
         changed.incrementAndGet();
     }

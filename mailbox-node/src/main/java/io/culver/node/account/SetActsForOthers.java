@@ -3,7 +3,6 @@ package io.culver.node.account;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -39,14 +38,6 @@ public record SetActsForOthers(
         } else {
             on.topic().actingUsers().remove(id);
         }
-        on.topic()
-                .trail()
-                .record(
-                        on.caller(),
-                        id,
-                        setting == Switch.ON
-                                ? AccessTrail.Kind.ACTS_FOR_OTHERS_ON
-                                : AccessTrail.Kind.ACTS_FOR_OTHERS_OFF);
         return new Done();
     }
 

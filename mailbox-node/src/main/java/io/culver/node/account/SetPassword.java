@@ -5,7 +5,6 @@ import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.AsksForPassword;
@@ -137,9 +136,6 @@ public record SetPassword(
                 requirePresentPassword(entry, on);
             }
             on.accounts().setPassword(entry.login(), Selection.credential(password, hash, none));
-            on.topic()
-                    .trail()
-                    .record(on.caller(), entry.account(), AccessTrail.Kind.PASSWORD_CHANGED);
 
             return new Changed(1, Optional.empty());
         }

@@ -4,6 +4,8 @@ import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.Origin;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -21,7 +23,11 @@ public record Call<T extends Topic>(
 
     /** Does work whose changes show the caller in the history of their accounts. */
     public <R> R onBehalf(Supplier<R> work) {
-        return CallOrigin.during(origin(), work);
+        Optional<String> address = caller.address().map(InetSocketAddress::getHostString);
+        return CallOrigin.during(
+                origin(),
+                caller.account().map(it -> new CallOrigin.ConsoleUser(it, address)),
+                work);
     }
 
     /** The caller as the history of an account records them. */

@@ -12,8 +12,10 @@ public final class Pages {
     /** Runs the operation for one page after the other. */
     public static <R extends Record> void forEach(
             Operation<?, R> first, Function<Operation<?, R>, R> run, Consumer<R> pages) {
-        boolean hasLimit = !Field.valuesOf(first, "limit").isEmpty();
-        Operation<?, R> operation = hasLimit ? first : with(first, "limit", List.of(Paged.MOST));
+        boolean keepsLimit =
+                !Field.valuesOf(first, "limit").isEmpty()
+                        || (first instanceof Paged it && !it.alwaysHadPages());
+        Operation<?, R> operation = keepsLimit ? first : with(first, "limit", List.of(Paged.MOST));
         while (true) {
             R page = run.apply(operation);
             pages.accept(page);

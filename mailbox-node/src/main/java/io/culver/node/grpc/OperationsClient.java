@@ -222,7 +222,7 @@ public final class OperationsClient {
         var all = new Metadata();
         all.merge(headers);
         all.put(CallHeaders.ACTION, action);
-        all.put(CallHeaders.RESULTS, "2");
+        all.put(CallHeaders.RESULTS, "3");
         return OperationsGrpc.newBlockingV2Stub(nodes.apply(key))
                 .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(all));
     }

@@ -5,6 +5,7 @@ import io.culver.mailbox.grpc.AdministrationToken;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Callers;
@@ -22,6 +23,7 @@ import io.culver.node.domain.DomainAudit;
 import io.culver.node.earlier.EarlierResults;
 import io.culver.node.listing.AccountIds;
 import io.culver.node.task.TaskTopic;
+import io.culver.node.trail.AccessTrail;
 import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.DownloadRequest;
 import io.culver.proto.mailbox.v1.DownloadResponse;
@@ -52,7 +54,7 @@ import java.util.function.Function;
 /** The gRPC service {@code culver.mailbox.v1.Operations}. Every operation passes through here. */
 public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBase {
     private static final Context.Key<AuditedCall> CALL = Context.key("operation");
-    private static final Context.Key<Boolean> IS_EARLIER = Context.key("earlier command line");
+    private static final Context.Key<Release> READER = Context.key("reader of results");
 
     /** Of the name of an unknown operation, in an error. */
     private static final int NAME_LENGTH = 100;
@@ -126,10 +128,7 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                         return Contexts.interceptCall(
                                 Context.current()
                                         .withValues(
-                                                CALL,
-                                                audited,
-                                                IS_EARLIER,
-                                                !headers.containsKey(CallHeaders.RESULTS)),
+                                                CALL, audited, READER, CallHeaders.reader(headers)),
                                 call,
                                 headers,
                                 next);
@@ -213,11 +212,14 @@ public final class OperationsGrpcService extends OperationsGrpc.OperationsImplBa
                         out.accept(response);
                     }
                 };
-        boolean isEarlier = IS_EARLIER.get() && caller.isOperator();
+        boolean isEarlier = READER.get().isBefore(Release.V0_4) && caller.isOperator();
         Record result =
                 isEarlier
                         ? EarlierResults.run(operation, dispatcher, caller, progress)
                         : dispatcher.run(operation, caller, Continuation.NONE, progress::accept);
+        if (result instanceof AccessTrail.Steps steps) {
+            result = steps.knownTo(READER.get());
+        }
         // Whom a link or a provider logs in is known only afterwards.
         if (result instanceof LogIn.LoggedIn(var token) && operation.audit().account().isEmpty()) {
             tokens.userOf(token).map(operation.audit()::withAccount).ifPresent(call::name);

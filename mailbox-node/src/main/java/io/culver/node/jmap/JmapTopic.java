@@ -28,6 +28,7 @@ import io.culver.node.jmap.send.SendingRights;
 import io.culver.node.jmap.send.SentCounts;
 import io.culver.node.sieve.RelaySetting;
 import io.culver.node.sieve.VacationNotes;
+import io.culver.node.trail.AccessTrail;
 import io.culver.node.walk.NodeJobs;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -42,7 +43,8 @@ public record JmapTopic(
             ChunkedFiles files,
             RelaySetting relay,
             OutsideAddresses outside,
-            NodeJobs jobs) {
+            NodeJobs jobs,
+            AccessTrail trail) {
         NodeEnvironment node = core.node();
         Registry registry = core.accounts().store().registry();
         var uploads = new UploadedBlobs(files, registry, node.clock());
@@ -63,7 +65,7 @@ public record JmapTopic(
                         node.meters());
         // With connections of its own, so that slow push services delay no receiver.
         var http = new Webhooks(outside, core.threads(), node.clock());
-        PushSubscriptions pushes = pushes(core, http);
+        PushSubscriptions pushes = pushes(core, http, trail);
         var vacations = new VacationNotes(core.mail().owners(), forms);
         var guests = new PushGuests(pushes, core.mail().identifiers(), jobs);
         var own = new PushSender(pushes, new PushedStates(core.mail().owners(), rights, vacations));
@@ -80,7 +82,7 @@ public record JmapTopic(
                 List.of(new PushExpiry(pushes, guests).round()));
     }
 
-    private static PushSubscriptions pushes(MailboxService core, Webhooks http) {
+    private static PushSubscriptions pushes(MailboxService core, Webhooks http, AccessTrail trail) {
         NodeEnvironment node = core.node();
         Registry registry = core.accounts().store().registry();
         var pushes =
@@ -91,7 +93,8 @@ public record JmapTopic(
                                 core.secrets(),
                                 core.accounts().forms(),
                                 core.mail().owners(),
-                                core.copy()),
+                                core.copy(),
+                                trail),
                         new PushCalls(
                                 http,
                                 new VapidKey(registry, core.secrets(), node.clock()),

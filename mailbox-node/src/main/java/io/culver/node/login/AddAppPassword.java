@@ -7,7 +7,6 @@ import io.culver.model.Network;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.model.login.AppPassword;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -92,11 +91,7 @@ public record AddAppPassword(
                         name, expires, networks, AppPassword.Access.of(readOnly, noSend, sendOnly));
         DirectoryEntry entry = on.accounts().names().entry(account);
         on.topic().ownPassword().require(on.caller(), entry, presentPassword);
-        var added = new Added(on.topic().appPasswords().add(entry.account(), terms));
-        on.topic()
-                .trail()
-                .record(on.caller(), entry.account(), AccessTrail.Kind.APP_PASSWORD_ADDED, name);
-        return added;
+        return new Added(on.topic().appPasswords().add(entry.account(), terms));
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -52,7 +51,6 @@ public record ConfirmSecondFactor(
                                 on.topic()
                                         .ownPassword()
                                         .require(on.caller(), entry, presentPassword));
-        on.topic().trail().record(on.caller(), entry.account(), AccessTrail.Kind.SECOND_FACTOR_ON);
         return new Done();
     }
 

@@ -4,7 +4,6 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
 import io.culver.model.login.SessionFilter;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -37,15 +36,8 @@ public record LockOutOthers(
     public Ended run(Call<LoginTopic> on) {
         AccountId id = on.accounts().find(account);
         var silent = new AtomicInteger();
-        Runnable ending =
-                () -> {
-                    silent.set(
-                            on.topic()
-                                    .revoked()
-                                    .end(new SessionFilter.OfAccount(id))
-                                    .silentFrontEnds());
-                    on.topic().trail().record(on.caller(), id, AccessTrail.Kind.SESSIONS_ENDED);
-                };
+        var all = new SessionFilter.OfAccount(id);
+        Runnable ending = () -> silent.set(on.topic().revoked().end(all).silentFrontEnds());
         if (on.caller().owns(id)) {
             return new Ended(on.topic().logins().keepOnly(token, id, ending), silent.get());
         }

@@ -10,7 +10,6 @@ import io.culver.accounts.throttle.HeldLogins;
 import io.culver.mailbox.MailboxService;
 import io.culver.node.access.Access;
 import io.culver.node.access.AccessTopic;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.ConsoleLogins;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
@@ -30,7 +29,6 @@ public record LoginTopic(
         Countries countries,
         Clock clock,
         Access access,
-        AccessTrail trail,
         ConsoleLogins logins,
         OwnPassword ownPassword)
         implements Topic {
@@ -75,7 +73,6 @@ public record LoginTopic(
                 core.config().accounts().countries(),
                 core.node().clock(),
                 access.access(),
-                access.trail(),
                 access.logins(),
                 access.ownPassword());
     }

@@ -4,7 +4,6 @@ import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -38,9 +37,6 @@ public record RemoveSecondFactor(
         if (factors.kind(entry.account()) != SecondFactors.Kind.NONE) {
             on.topic().ownPassword().require(on.caller(), entry, presentPassword);
             factors.remove(entry.account());
-            on.topic()
-                    .trail()
-                    .record(on.caller(), entry.account(), AccessTrail.Kind.SECOND_FACTOR_OFF);
         }
         return new Done();
     }

@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.model.Release;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -41,11 +40,7 @@ public record RenewRecoveryCodes(
     public Made run(Call<LoginTopic> on) {
         DirectoryEntry entry = on.accounts().names().entry(account);
         on.topic().ownPassword().require(on.caller(), entry, presentPassword);
-        var made = new Made(on.topic().secondFactors().renewRecoveryCodes(entry.account()));
-        on.topic()
-                .trail()
-                .record(on.caller(), entry.account(), AccessTrail.Kind.RECOVERY_CODES_MADE);
-        return made;
+        return new Made(on.topic().secondFactors().renewRecoveryCodes(entry.account()));
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.culver.node.login;
 
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -31,7 +30,6 @@ public record RevokeAppPassword(
     public Done run(Call<LoginTopic> on) {
         AccountId id = on.accounts().find(account);
         on.topic().appPasswords().revoke(id, name);
-        on.topic().trail().record(on.caller(), id, AccessTrail.Kind.APP_PASSWORD_REVOKED, name);
 
         return new Done();
     }

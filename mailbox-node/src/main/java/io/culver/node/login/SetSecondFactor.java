@@ -8,7 +8,6 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.account.Switch;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -68,14 +67,6 @@ public record SetSecondFactor(
         } else {
             factors.require(id);
         }
-        on.topic()
-                .trail()
-                .record(
-                        on.caller(),
-                        id,
-                        state == Switch.ON
-                                ? AccessTrail.Kind.SECOND_FACTOR_ON
-                                : AccessTrail.Kind.SECOND_FACTOR_OFF);
         return new Result(uri);
     }
 

@@ -6,7 +6,6 @@ import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.Release;
 import io.culver.model.Secret;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -86,15 +85,6 @@ public record AddRule(
             requireRoom(rules, on.topic().language().redirects());
             return filters.with(rules, true);
         });
-        rule.forward()
-                .ifPresent(it ->
-                        on.topic()
-                                .trail()
-                                .record(
-                                        on.caller(),
-                                        on.accounts().find(account),
-                                        AccessTrail.Kind.FORWARD_ADDED,
-                                        it));
         return new Added(rule.id());
     }
 

@@ -36,6 +36,7 @@ public record ListRules(
      * @param relay whether rules can forward mail
      * @param otherForwards where scripts that were written with another program send mail or
      *     notifications
+     * @param discarding the running scripts that discard or reject mail, also that of the rules
      */
     public record Listed(
             List<Entry> rules,
@@ -43,7 +44,8 @@ public record ListRules(
             boolean edited,
             Optional<ScriptName> ownScript,
             boolean relay,
-            List<String> otherForwards) {}
+            List<String> otherForwards,
+            List<ScriptName> discarding) {}
 
     /** A rule with its id. */
     public record Entry(String id, Rule rule) {}
@@ -65,7 +67,8 @@ public record ListRules(
                 script.isEmpty(),
                 filters.own(),
                 on.topic().relay().isSet(),
-                filters.otherForwards());
+                filters.otherForwards(),
+                filters.discarding());
     }
 
     @Override

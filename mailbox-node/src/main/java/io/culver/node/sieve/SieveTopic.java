@@ -5,7 +5,6 @@ import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.node.access.AccessTopic;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Topic;
@@ -20,7 +19,6 @@ public record SieveTopic(
         StoredGlobalScripts globalScripts,
         NameForms forms,
         Clock clock,
-        AccessTrail trail,
         OwnPassword ownPassword,
         SieveLanguage language,
         RelaySetting relay)
@@ -55,12 +53,12 @@ public record SieveTopic(
     public static SieveTopic of(
             MailboxService core, AccessTopic access, SieveLanguage language, RelaySetting relay) {
 
+        access.trail().watch(FilterEvents::in);
         return new SieveTopic(
                 core.mail().owners(),
                 core.mail().globalScripts(),
                 core.accounts().forms(),
                 core.node().clock(),
-                access.trail(),
                 access.ownPassword(),
                 language,
                 relay);

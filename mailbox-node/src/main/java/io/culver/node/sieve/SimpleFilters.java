@@ -77,6 +77,12 @@ final class SimpleFilters {
         return all.stream().limit(FilterLimits.RULES).toList();
     }
 
+    /** The running scripts that discard or reject mail. */
+    List<ScriptName> discarding() {
+        return new ScriptReach(scripts, scripts.active())
+                .discards().keySet().stream().map(ScriptName::new).toList();
+    }
+
     private boolean isActive(ScriptName name) {
         return scripts.active().equals(Optional.of(name));
     }

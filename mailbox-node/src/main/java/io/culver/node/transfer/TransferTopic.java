@@ -14,6 +14,7 @@ import io.culver.node.api.OutsideAddresses;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Surroundings;
 import io.culver.node.api.Topic;
+import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.follow.FollowedAccounts;
 import io.culver.node.transfer.grpc.AccountMovesGrpcService;
 import io.culver.node.transfer.grpc.FollowingGrpcService;
@@ -65,7 +66,8 @@ public record TransferTopic(
             Surroundings process,
             OutsideAddresses outside,
             SieveLanguage language,
-            AllAccounts all) {
+            AllAccounts all,
+            AccessTrail trail) {
         Scratch.clear(process);
         AccountStore store = core.accounts().store();
         return new TransferTopic(
@@ -84,10 +86,11 @@ public record TransferTopic(
                 core.node().random(),
                 all,
                 core.mail().owners(),
-                services(core, catalogue));
+                services(core, catalogue, trail));
     }
 
-    private static List<BindableService> services(MailboxService core, Catalogue catalogue) {
+    private static List<BindableService> services(
+            MailboxService core, Catalogue catalogue, AccessTrail trail) {
         NodeEnvironment node = core.node();
         MailParts mail = core.mail();
         AccountStore store = core.accounts().store();
@@ -114,7 +117,7 @@ public record TransferTopic(
                         node.random());
         return List.of(
                 new FollowingGrpcService(names, followed, mail.identifiers()),
-                new AccountMovesGrpcService(names, here, node.streaming()));
+                new AccountMovesGrpcService(names, here, node.streaming(), trail));
     }
 
     /** The records of the command {@code import} are files in this node's data directory. */

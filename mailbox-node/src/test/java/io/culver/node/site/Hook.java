@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 
 /** Stands before the calls of a port. */
 @FunctionalInterface
-interface Hook {
+public interface Hook {
     Hook NONE = (_, _, call) -> call.get();
 
     /**

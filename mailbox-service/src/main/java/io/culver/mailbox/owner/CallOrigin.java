@@ -1,7 +1,9 @@
 package io.culver.mailbox.owner;
 
+import io.culver.model.AccountId;
 import io.culver.model.Origin;
 import io.grpc.Context;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -10,6 +12,15 @@ import java.util.function.Supplier;
  */
 public final class CallOrigin {
     private static final Context.Key<Origin> KEY = Context.keyWithDefault("origin", Origin.UNKNOWN);
+
+    private static final Context.Key<Optional<ConsoleUser>> USER =
+            Context.keyWithDefault("console user", Optional.empty());
+
+    /**
+     * The own account and the address of a person who calls an operation. Entries do not store
+     * them.
+     */
+    public record ConsoleUser(AccountId account, Optional<String> address) {}
 
     private CallOrigin() {}
 
@@ -20,7 +31,12 @@ public final class CallOrigin {
 
     /** Does the work on this thread, with this origin. */
     public static <T> T during(Origin origin, Supplier<T> work) {
-        Context context = of(origin);
+        return during(origin, Optional.empty(), work);
+    }
+
+    /** The same for an operation, whose caller may be a user. */
+    public static <T> T during(Origin origin, Optional<ConsoleUser> user, Supplier<T> work) {
+        Context context = of(origin).withValue(USER, user);
         Context before = context.attach();
         try {
             return work.get();
@@ -31,5 +47,9 @@ public final class CallOrigin {
 
     public static Origin current() {
         return KEY.get();
+    }
+
+    public static Optional<ConsoleUser> consoleUser() {
+        return USER.get();
     }
 }

@@ -213,7 +213,9 @@ final class DecidedGroup {
         ModSeq seq = state.seq().next();
         AccountState before = state;
         state = state.apply(entry, seq);
-        steps.add(new LogReceiver.Decided(before, change, pending.origin(), state, entry));
+        steps.add(
+                new LogReceiver.Decided(
+                        before, change, pending.origin(), state, entry, pending.consoleUser()));
         history =
                 history.plus(
                         new RecentChanges.Committed(

@@ -7,6 +7,7 @@ import io.culver.mailbox.domain.Outline;
 import io.culver.model.AccountId;
 import io.culver.model.Origin;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Follows the logs of accounts, and must not miss certain entries. It is notified before each
@@ -19,9 +20,17 @@ public interface LogReceiver {
 
     /** An entry that is about to be committed. Its states may be those of an {@link Outline}. */
     record Decided(
-            AccountState before, Change change, Origin origin, AccountState after, Entry entry) {}
+            AccountState before,
+            Change change,
+            Origin origin,
+            AccountState after,
+            Entry entry,
+            Optional<CallOrigin.ConsoleUser> consoleUser) {}
 
-    /** Is called once a commit has ended, with any outcome. Returns at once. */
+    /**
+     * Is called once a commit has ended, with any outcome. Its requests and the next commit wait
+     * for it, so it may call the store only for rare changes.
+     */
     interface Ended {
         /** Gets the account before the commit, and whether the commit is known to be appended. */
         void accept(Bookmark base, boolean isAppended);

@@ -10,6 +10,7 @@ import io.culver.model.Origin;
 import io.culver.proto.log.LogFacts;
 import io.opentelemetry.context.Context;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -24,6 +25,7 @@ final class PendingRequest {
     private final Actor actor;
     private final Request request;
     private final Origin origin;
+    private final Optional<CallOrigin.ConsoleUser> consoleUser = CallOrigin.consoleUser();
     private final BooleanSupplier hasLostClaim;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
@@ -65,6 +67,10 @@ final class PendingRequest {
 
     Origin origin() {
         return origin;
+    }
+
+    Optional<CallOrigin.ConsoleUser> consoleUser() {
+        return consoleUser;
     }
 
     /** The trace of the caller. */

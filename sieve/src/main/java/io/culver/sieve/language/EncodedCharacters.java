@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Decodes <code>${hex:…}</code> and <code>${unicode:…}</code> in strings. RFC 5228 §2.4.2.4 */
-final class EncodedCharacters {
+public final class EncodedCharacters {
     private static final Pattern ENCODED =
             Pattern.compile("\\$\\{(hex|unicode):([0-9a-f \t\r\n]++)}", Pattern.CASE_INSENSITIVE);
     private static final Pattern BLANK = Pattern.compile("[ \t\r\n]++");
 
     private EncodedCharacters() {}
 
-    static String decode(String text, Position at) {
+    public static String decode(String text, Position at) {
         // Several sequences may form one character, so the result is decoded as a whole.
         var octets = new ByteArrayOutputStream();
         int done = 0;

@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.interfaces.ECPublicKey;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -60,6 +61,25 @@ class JmapPushTest extends JmapFixture {
         assertEquals(
                 "", user.update(TYPE, id, "verificationCode: " + push.path("verificationCode")));
         return id;
+    }
+
+    @Test
+    void theHistoryOfAccessHasEachSubscriptionWithOnlyItsHost() throws Exception {
+        Instant soon =
+                Clock.systemUTC()
+                        .instant()
+                        .plus(Duration.ofHours(1))
+                        .truncatedTo(ChronoUnit.SECONDS);
+        String id = subscribe(ada, at("/secret") + ", expires: '" + soon + "'");
+        assertEquals("", ada.update(TYPE, id, "expires: '" + soon.plusSeconds(90) + "'"));
+        assertEquals("", ada.destroy(TYPE, id));
+
+        assertEquals(
+                List.of(
+                        "push_added localhost by user",
+                        "push_renewed localhost by user",
+                        "push_removed localhost by user"),
+                AccessHistoryTest.lines(ada));
     }
 
     private static List<String> ids(JmapUser user) {

@@ -7,7 +7,6 @@ import io.culver.http.web.Response;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
-import io.culver.node.access.ShowAccessTrail;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.api.AccountOrSession;
 import io.culver.node.api.Operation;
@@ -32,6 +31,7 @@ import io.culver.node.past.WithdrawConsent;
 import io.culver.node.sieve.DeactivateScript;
 import io.culver.node.sieve.ListRules;
 import io.culver.node.sieve.RemoveRule;
+import io.culver.node.trail.ShowAccessTrail;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** All that has access to an account, and what was done to its ways in. */
+/** What has access to an account, and what was done to its ways in. */
 final class SafetyPage {
     static final List<Route> ROUTES =
             List.of(
@@ -100,7 +100,11 @@ final class SafetyPage {
         values.put("sessions", sessions(visit));
         values.put("factor", visit.run(new ShowSecondFactor(account)));
         values.put("passwords", visit.run(new ListAppPasswords(account)).passwords());
-        values.put("trail", visit.run(new ShowAccessTrail(account)).changes());
+        values.put(
+                "trail",
+                visit.run(
+                        new ShowAccessTrail(
+                                account, visit.form().text("after"), Optional.empty())));
         boolean isReadable = visit.run(new ShowAccount(account)).storage().isPresent();
         if (isReadable && visit.may(ListShares.class)) {
             values.put(

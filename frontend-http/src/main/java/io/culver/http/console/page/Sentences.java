@@ -5,11 +5,11 @@ import io.culver.http.console.text.Words;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.access.Access;
-import io.culver.node.access.AccessTrail;
 import io.culver.node.api.PrivateText;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
 import io.culver.node.past.TimelineRow;
+import io.culver.node.trail.AccessTrail;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,10 +38,25 @@ public record Sentences(Words words) {
     }
 
     public Content author(AccessTrail.Step step) {
+        Object name =
+                step.by()
+                        .filter(it -> !it.equals(Access.HIDDEN))
+                        .<Object>map(it -> it)
+                        .orElse(words.say("by.somebody"));
+        Content withoutProgram = words.say(step.abridged() ? "by.login" : "by.user", name);
         Content by =
-                step.byUser()
-                        ? words.say("by.user", step.by().orElseThrow())
-                        : administrator(step.by());
+                switch (step.authorsRole()) {
+                    case USER ->
+                            step.program()
+                                    .map(it -> words.say("by.guest", program(it), name))
+                                    .orElse(withoutProgram);
+                    case GUEST -> words.say("by.login", name);
+                    case ACTING_USER -> words.say("by.acting", name);
+                    case ADMINISTRATOR ->
+                            administrator(Optional.of(step.by().orElse(Access.HIDDEN)));
+                    case OPERATOR -> words.say("by.operator");
+                    case SERVER -> words.say("by.unknown");
+                };
         return step.address().map(it -> words.say("by.address", by, it)).orElse(by);
     }
 
@@ -88,7 +103,12 @@ public record Sentences(Words words) {
 
     public Content change(AccessTrail.Step step) {
         Content done = words.say(Words.key("access", step.kind()));
-        return step.detail().map(it -> words.say("access.detail", done, it)).orElse(done);
+        Content what = step.detail().map(it -> words.say("access.detail", done, it)).orElse(done);
+        return step.share()
+                .map(it ->
+                        words.say(
+                                "access.share", what, grantee(it.user(), it.group()), it.rights()))
+                .orElse(what);
     }
 
     public Content program(String id) {

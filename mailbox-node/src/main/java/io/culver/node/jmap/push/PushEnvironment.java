@@ -6,6 +6,7 @@ import io.culver.mailbox.NodeEnvironment;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.node.trail.AccessTrail;
 
 /** What Web Push uses of its node. */
 public record PushEnvironment(
@@ -14,4 +15,5 @@ public record PushEnvironment(
         StoredSecrets secrets,
         NameForms forms,
         AccountOwners owners,
-        StoreCopy copy) {}
+        StoreCopy copy,
+        AccessTrail trail) {}

@@ -63,10 +63,20 @@ public record PushSubscriptions(PushEnvironment environment, PushCalls calls) {
      *     first
      */
     private List<StoredPush> change(AccountId account, Consumer<Row> edit) {
-        return table(account)
-                .update(account.toString(), stored -> edited(stored, edit))
-                .map(Row::subscriptions)
-                .orElse(List.of());
+        List<StoredPush> before = new ArrayList<>();
+        Consumer<Row> remembering =
+                row -> {
+                    before.clear();
+                    before.addAll(row.subscriptions);
+                    edit.accept(row);
+                };
+        List<StoredPush> after =
+                table(account)
+                        .update(account.toString(), stored -> edited(stored, remembering))
+                        .map(Row::subscriptions)
+                        .orElse(List.of());
+        new PushEvents(environment.trail(), account).record(before, after);
+        return after;
     }
 
     /** Absent if nothing is left, which deletes the row. */

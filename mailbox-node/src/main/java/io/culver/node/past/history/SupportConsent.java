@@ -1,11 +1,15 @@
 package io.culver.node.past.history;
 
+import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.LogReceiver;
 import io.culver.model.AccountId;
 import io.culver.model.AnnotationName;
 import io.culver.model.Octets;
+import io.culver.node.trail.AccessEvent;
+import io.culver.node.trail.AccessTrail;
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
 import java.time.Duration;
@@ -82,5 +86,25 @@ public final class SupportConsent {
         } catch (DateTimeParseException _) {
             return Optional.empty();
         }
+    }
+
+    /** What an entry does to the consent, for the history of access. */
+    public static List<AccessEvent> eventsIn(LogReceiver.Decided step) {
+        if (!(step.change() instanceof Change.MetadataChanged it)
+                || it.mailbox().isPresent()
+                || !it.values().containsKey(NAME)) {
+            return List.of();
+        }
+        boolean isGiven =
+                it.values()
+                        .getOrDefault(NAME, Optional.empty())
+                        .flatMap(SupportConsent::parse)
+                        .filter(step.entry().time()::isBefore)
+                        .isPresent();
+        return List.of(
+                AccessEvent.of(
+                        isGiven
+                                ? AccessTrail.Kind.CONSENT_GIVEN
+                                : AccessTrail.Kind.CONSENT_WITHDRAWN));
     }
 }

@@ -8,6 +8,8 @@ import io.culver.mailbox.owner.AccountOwners;
 import io.culver.model.AccountId;
 import io.culver.model.ListedMailbox;
 import io.culver.model.ModSeq;
+import io.culver.node.trail.AccessEvent;
+import io.culver.node.trail.AccessTrail;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.node.transfer.move.AccountWriter;
 import io.culver.node.transfer.move.ArrivalCheck;
@@ -44,11 +46,15 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     private final Destination here;
     private final AccountReader reader;
     private final Streaming streaming;
+    private final AccessTrail trail;
 
     /** The accounts that are being written. */
     private final Set<AccountId> arriving = ConcurrentHashMap.newKeySet();
 
-    public AccountMovesGrpcService(AccountNames names, Destination here, Streaming streaming) {
+    public AccountMovesGrpcService(
+            AccountNames names, Destination here, Streaming streaming, AccessTrail trail) {
+        this.trail = trail;
+        trail.ignoreCommitsOf(arriving::contains);
         this.names = names;
         this.here = here;
         this.streaming = streaming;
@@ -59,6 +65,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void readAccount(ReadAccountRequest request, StreamObserver<AccountParts> responses) {
         DirectoryEntry entry = names.entry(NameCodec.loginName(request.getLogin()));
+        recordCopy(entry);
         var since = new ModSeq(request.getSince());
         Set<ObjectId> known =
                 request.getKnownObjectsList().stream()
@@ -134,6 +141,7 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
     @Override
     public void readPast(ReadPastRequest request, StreamObserver<AccountParts> responses) {
         PastAccount past = past(request);
+        recordCopy(past.entry());
         streaming.answer(
                 responses,
                 out -> {
@@ -161,6 +169,11 @@ public final class AccountMovesGrpcService extends AccountMovesGrpc.AccountMoves
                 .map(it ->
                         RowCodec.encode(IntStream.range(0, it.count()).mapToObj(it::row).toList()))
                 .forEach(it -> out.accept(response.setRows(it).build()));
+    }
+
+    /** Comes before the reading, so that the copy has the line, too. */
+    private void recordCopy(DirectoryEntry entry) {
+        trail.recordUse(entry.account(), AccessEvent.of(AccessTrail.Kind.ACCOUNT_COPIED));
     }
 
     private PastAccount past(ReadPastRequest request) {

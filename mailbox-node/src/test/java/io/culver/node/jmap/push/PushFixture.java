@@ -73,7 +73,8 @@ abstract class PushFixture {
                         core.secrets(),
                         core.accounts().forms(),
                         core.mail().owners(),
-                        core.copy()),
+                        core.copy(),
+                        node.node.history().trail()),
                 new PushCalls(
                         http,
                         new VapidKey(registry, core.secrets(), clock),

@@ -1,0 +1,59 @@
+package io.culver.node.sieve;
+
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.owner.LogReceiver;
+import io.culver.model.sieve.UserScripts;
+import io.culver.node.trail.AccessEvent;
+import io.culver.node.trail.AccessTrail.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds how an entry changes what the running scripts forward or discard. */
+final class FilterEvents {
+    private FilterEvents() {}
+
+    static List<AccessEvent> in(LogReceiver.Decided step) {
+        boolean isOfScripts =
+                step.change() instanceof Change.MetadataChanged it
+                        && it.mailbox().isEmpty()
+                        && it.values().keySet().stream().anyMatch(UserScripts::areStoredIn);
+        if (!isOfScripts) {
+            return List.of();
+        }
+        ScriptReach before = reach(step.before());
+        ScriptReach after = reach(step.after());
+        List<AccessEvent> events =
+                onlyIn(before, after, Kind.FORWARD_REMOVED, Kind.DISCARD_REMOVED);
+        List<AccessEvent> added = onlyIn(after, before, Kind.FORWARD_ADDED, Kind.DISCARD_ADDED);
+        events.addAll(added);
+        // Another condition or variable can give a known action other mail, or another address.
+        if (added.isEmpty() && !(after.targets().isEmpty() && after.discards().isEmpty())) {
+            after.scriptsChangedSince(before)
+                    .forEach(it -> events.add(AccessEvent.of(Kind.FILTER_CHANGED, it)));
+        }
+        return events;
+    }
+
+    private static ScriptReach reach(AccountState state) {
+        UserScripts scripts = UserScripts.of(state.annotations().values());
+        return new ScriptReach(scripts, scripts.active());
+    }
+
+    private static List<AccessEvent> onlyIn(
+            ScriptReach one, ScriptReach other, Kind forward, Kind discard) {
+        List<AccessEvent> events = new ArrayList<>();
+        for (String target : one.targets()) {
+            if (!other.targets().contains(target)) {
+                events.add(AccessEvent.of(forward, target));
+            }
+        }
+        one.discards()
+                .forEach((script, count) -> {
+                    if (count > other.discards().getOrDefault(script, 0)) {
+                        events.add(AccessEvent.of(discard, script));
+                    }
+                });
+        return events;
+    }
+}
