@@ -533,6 +533,9 @@ culver:
     # Whether a store that an earlier version created gets the latest format. New mail is then downloaded
     # faster, and earlier versions refuse the store. See docs/operating/upgrading.md#one-process.
     upgrade-format: false
+    # How often the store's files are rewritten, so that deleted data leave them. `0s` turns that off.
+    # See docs/operating/running.md#mail-on-the-disk.
+    scrub-interval: 7d
 
   # Old mail can move to an S3 bucket. For the roles `all` and `mailbox`.
   objects:

@@ -7,9 +7,11 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.FileScrub;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The octets of messages and of search index files, in chunks. Each chunk is written once. The
@@ -39,6 +41,11 @@ public interface BlobStore {
 
     /** Frees the disk of deleted chunks now, if the store can. May take minutes. */
     default void freeDisk() {}
+
+    /** Scrubs the files of the whole store. Absent if they are not this process's. */
+    default Optional<FileScrub> scrub() {
+        return Optional.empty();
+    }
 
     /** The same store, but mail that only a bucket has fails with {@code UNAVAILABLE} at once. */
     default BlobStore withoutBuckets() {

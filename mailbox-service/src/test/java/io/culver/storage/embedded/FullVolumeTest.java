@@ -2,18 +2,24 @@ package io.culver.storage.embedded;
 
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.embedded.EmbeddedStore;
 import io.culver.model.BlobId;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.FileScrub;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -111,6 +117,30 @@ class FullVolumeTest {
             IntStream.range(2, count).forEach(it -> delete(store, it));
             eventually(() -> free() > 80 * MEBIBYTE);
             assertEquals(chunk(0, LARGE), store.blobs().get(id(0), 0));
+        }
+    }
+
+    @Test
+    void aScrubTakesStepsThatFitAndWaitsWhileABackupSharesTheFiles() throws IOException {
+        Path directory = disk.resolve("store");
+        try (Store store = open(directory)) {
+            FileScrub scrub = store.blobs().scrub().orElseThrow();
+            Instant later = Instant.EPOCH.plus(Duration.ofDays(7));
+            assertFalse(scrub.runIfDue(Instant.EPOCH));
+            IntStream.range(0, 560).forEach(it -> assertTrue(tryPut(store, it, LARGE)));
+            store.backup().writeTo(disk.resolve("backup"));
+            List<Path> before = DataDirectory.numbered(DataDirectory.database(directory), ".*blob");
+            delete(store, 559);
+            long free = free();
+            assertThrows(MailException.class, () -> scrub.runIfDue(later));
+            assertTrue(free() > free - MEBIBYTE);
+
+            PrivateFiles.deleteDirectory(disk.resolve("backup"));
+            assertTrue(free() < LiveFiles.size(before), "no room for one step");
+            assertTrue(scrub.runIfDue(later));
+            assertTrue(Files.notExists(before.getLast()));
+            IntStream.range(0, 559)
+                    .forEach(it -> assertEquals(chunk(it, LARGE), store.blobs().get(id(it), 0)));
         }
     }
 

@@ -16,6 +16,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,7 @@ public final class Stores {
 
     /** Checks the settings of the store without opening it. */
     static void check(Settings settings) {
+        var _ = scrubInterval(settings);
         if (StoreKind.parse(settings.server().store()) == StoreKind.CASSANDRA) {
             var _ = config(settings.cassandra());
         }
@@ -64,7 +66,17 @@ public final class Stores {
                         folder,
                         cache,
                         defaults.writeBuffers(),
-                        settings.embedded().upgradeFormat()));
+                        settings.embedded().upgradeFormat(),
+                        scrubInterval(settings)));
+    }
+
+    private static Duration scrubInterval(Settings settings) {
+        Duration interval = settings.embedded().scrubInterval();
+        if (interval.isNegative()) {
+            throw new ConfigurationException(
+                    "culver.embedded.scrub-interval is " + interval + ": give 0s or more");
+        }
+        return interval;
     }
 
     private static CassandraConfig config(CassandraSettings settings) {

@@ -110,7 +110,7 @@ class ConfigFileTest {
                 keep: 5s
                 audit: 6s
                 round: 7s
-              embedded: {cache-mebibytes: 6, upgrade-format: true}
+              embedded: {cache-mebibytes: 6, upgrade-format: true, scrub-interval: 3d}
               cassandra: {contact-points: "h:7", datacenter: d, keyspace: s, replication-factor: 3, username: u, password-file: p, authority: a, check-hosts: false, certificate: c, key: k, allow-periodic-sync: true, allow-several-datacenters: true, join-small-messages: true}
               management: {enabled: true, address: m, port: 8}
               tracing: {endpoint: "http://c:4317", ratio: 0.5}
@@ -187,7 +187,7 @@ class ConfigFileTest {
                     settings.ldap());
             assertEquals(new ServicesSettings("", "", "", false, false), settings.services());
             assertEquals(new AdministrationSettings(0), settings.administration());
-            assertEquals(new EmbeddedSettings(64, false), settings.embedded());
+            assertEquals(new EmbeddedSettings(64, false, Duration.ofDays(7)), settings.embedded());
             assertEquals(CASSANDRA, settings.cassandra());
             assertEquals(new ManagementSettings(false, "127.0.0.1", 8143), settings.management());
             assertEquals(new TracingSettings("", 0.01), settings.tracing());
@@ -356,7 +356,7 @@ class ConfigFileTest {
             assertEquals(
                     new SiteSettings("7443", "s", seconds(2), Duration.ofDays(40), 9),
                     settings.site());
-            assertEquals(new EmbeddedSettings(6, true), settings.embedded());
+            assertEquals(new EmbeddedSettings(6, true, Duration.ofDays(3)), settings.embedded());
             assertEquals(
                     new CassandraSettings(
                             "h:7", "d", "s", 3, "u", "p", "a", false, "c", "k", true, true, true),

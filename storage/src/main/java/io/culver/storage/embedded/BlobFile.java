@@ -38,6 +38,12 @@ final class BlobFile {
                 .clear();
     }
 
+    static boolean isOf(ColumnFamily family, Path path) throws IOException {
+        try (FileChannel file = FileChannel.open(path)) {
+            return read(file, 0, HEADER).getInt(2 * Integer.BYTES) == family.id();
+        }
+    }
+
     /** Reads the whole file. */
     static boolean isSound(Path path) throws IOException {
         try (FileChannel file = FileChannel.open(path)) {

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +66,26 @@ final class DamagedFiles {
         }
         if (!isAnyDamaged) {
             report("", damage);
+        }
+    }
+
+    /** Reads a whole table or blob file, and reports it if it is damaged. */
+    boolean isSound(String name) {
+        boolean isDamaged = name.endsWith(".blob") ? isDamaged(name) : isTableDamaged(name);
+        if (isDamaged) {
+            report(name, "found before a scrub");
+        }
+        return !isDamaged;
+    }
+
+    private boolean isTableDamaged(String name) {
+        try (var options = new Options();
+                var table = new SstFileReader(options)) {
+            table.open(files.resolve(name).toString());
+            table.verifyChecksum();
+            return false;
+        } catch (RocksDBException _) {
+            return live.get().contains("/" + name); // or a compaction has replaced it
         }
     }
 

@@ -38,6 +38,11 @@ final class DataDirectory {
     /** The last format whose file was not synced, so that a power cut could leave it empty. */
     private static final String UNSYNCED = PREFIX + EARLIEST;
 
+    /** The order in which RocksDB has created files of one kind. */
+    static final Comparator<Path> BY_NUMBER =
+            Comparator.comparingInt((Path it) -> it.toString().length())
+                    .thenComparing(Comparator.naturalOrder());
+
     private DataDirectory() {}
 
     /**
@@ -134,9 +139,7 @@ final class DataDirectory {
     static List<Path> numbered(Path files, String pattern) throws IOException {
         try (Stream<Path> all = Files.list(files)) {
             return all.filter(it -> String.valueOf(it.getFileName()).matches(pattern))
-                    .sorted(
-                            Comparator.comparingInt((Path it) -> it.toString().length())
-                                    .thenComparing(Comparator.naturalOrder()))
+                    .sorted(BY_NUMBER)
                     .toList();
         }
     }

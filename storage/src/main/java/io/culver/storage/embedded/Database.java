@@ -3,6 +3,7 @@ package io.culver.storage.embedded;
 import io.culver.file.Volume;
 import io.culver.model.DataSize;
 import io.culver.model.MailException;
+import io.culver.storage.FileScrub;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,12 +65,13 @@ public final class Database implements AutoCloseable {
     private final Path files;
     private final DiskRoom room;
     private final AdmittedMail admitted;
+    private final ScrubSchedule scrub;
 
     private Database(
             RocksOptions tuning,
             RocksDB rocks,
             List<ColumnFamilyHandle> handles,
-            Path files,
+            EmbeddedConfig config,
             LastSync lastSync,
             boolean hasLatestFormat) {
         this.hasLatestFormat = hasLatestFormat;
@@ -81,8 +83,10 @@ public final class Database implements AutoCloseable {
         for (ColumnFamily family : ColumnFamily.values()) {
             families.put(family, handles.get(next++));
         }
-        guard = new RocksGuard(new DamagedFiles(files, this::liveFiles));
-        this.files = files;
+        files = DataDirectory.database(config.directory());
+        var damaged = new DamagedFiles(files, this::liveFiles);
+        guard = new RocksGuard(damaged);
+
         room = new DiskRoom(rocks, handles, Volume.of(files));
         cleaner = new DiskCleaner(rocks, families, room, guard);
         admitted = new AdmittedMail(room, cleaner, guard);
@@ -91,6 +95,18 @@ public final class Database implements AutoCloseable {
                 latest == lastSync.number() || (!tuning.sizes().keepsLog() && closeGap());
         writes = new WriteQueue(families, this::write);
         reads = new RowReads(rocks, families, writes, guard);
+        var live = new LiveFiles(rocks, files, damaged);
+        scrub =
+                new ScrubSchedule(
+                        config,
+                        cleaner,
+                        guard,
+                        () -> new Scrub(rocks, families, live, room, this::touch));
+    }
+
+    /** Gives the next flush something to write, in the smallest family. */
+    private void touch() {
+        write(batch -> batch.delete(ColumnFamily.INDEX, NO_ROW));
     }
 
     private void write(WriteBatch changes, boolean isSynced) throws RocksDBException {
@@ -133,7 +149,7 @@ public final class Database implements AutoCloseable {
         try {
             var rocks =
                     RocksDB.open(tuning.database(), files.toString(), tuning.families(), handles);
-            return new Database(tuning, rocks, handles, files, lastSync, hasLatestFormat);
+            return new Database(tuning, rocks, handles, config, lastSync, hasLatestFormat);
         } catch (RocksDBException e) {
             tuning.close();
             throw RocksFailures.ofOpening(config.directory(), e);
@@ -232,6 +248,10 @@ public final class Database implements AutoCloseable {
         cleaner.deleted(family, rows);
     }
 
+    public FileScrub scrub() {
+        return scrub;
+    }
+
     /** Decides whether the disk has room for new mail. */
     public AdmittedMail admitted() {
         return admitted;
@@ -270,7 +290,7 @@ public final class Database implements AutoCloseable {
     /** Empty once the database is closed. */
     private List<String> liveFiles() {
         try {
-            return guard.read(() -> rocks.getLiveFiles(false).files);
+            return guard.readHere(() -> rocks.getLiveFiles(false).files);
         } catch (MailException _) {
             return List.of();
         }

@@ -62,11 +62,11 @@ final class DeletedValues implements AutoCloseable {
         compact(); // deletes blob files in which no value is left, and counts garbage in the others
         double part = partToRewrite();
         for (int round = 0; part > 0 && round < 4 * ROUNDS; round++) {
-            setCollection(true, part);
+            setCollection(rocks, family, true, part);
             try {
                 compact();
             } finally {
-                setCollection(false, part);
+                setCollection(rocks, family, false, part);
             }
             part = partToRewrite();
         }
@@ -96,7 +96,9 @@ final class DeletedValues implements AutoCloseable {
         return Math.max(part, oneFile);
     }
 
-    private void setCollection(boolean isOn, double part) throws RocksDBException {
+    /** Lets compactions rewrite this share of the blob files, beginning with the oldest. */
+    static void setCollection(RocksDB rocks, ColumnFamilyHandle family, boolean isOn, double part)
+            throws RocksDBException {
         rocks.setOptions(
                 family,
                 MutableColumnFamilyOptions.builder()

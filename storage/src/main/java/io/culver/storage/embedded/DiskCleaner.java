@@ -5,10 +5,12 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -28,6 +30,12 @@ final class DiskCleaner {
 
     /** Pauses after failures double up to this: a compaction that fails has filled the disk. */
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
+
+    /**
+     * How often the room is measured during a scrub: a disk writes far less than its reserve in
+     * this time.
+     */
+    private static final Duration SCRUB_WATCH = Duration.ofMillis(20);
 
     private final RocksDB rocks;
     private final Map<ColumnFamily, ColumnFamilyHandle> families;
@@ -154,6 +162,33 @@ final class DiskCleaner {
             CompletableFuture.runAsync(() -> free(valuesOf(family)), thread).join();
         } catch (RejectedExecutionException _) {
             // The store is closing.
+        }
+    }
+
+    /**
+     * Runs a scrub and waits for it. Cancels it if the disk gets short of room, or the store
+     * closes.
+     */
+    void run(Scrub scrub) {
+        var ended = CompletableFuture.runAsync(() -> runWhileOpen(scrub), thread);
+        try {
+            while (!ended.isDone()) {
+                if (thread.isShutdown() || scrub.lacksRoom()) {
+                    scrub.cancel();
+                }
+                LockSupport.parkNanos(SCRUB_WATCH.toNanos());
+            }
+            ended.join();
+        } catch (CompletionException e) {
+            hasDeleted.set(true); // values that were rewritten take their room twice
+            checkSoon();
+            throw e.getCause() instanceof RuntimeException failure ? failure : e;
+        }
+    }
+
+    private void runWhileOpen(Scrub scrub) {
+        if (!guard.ifOpen(scrub::run)) {
+            throw WriteQueue.closed();
         }
     }
 

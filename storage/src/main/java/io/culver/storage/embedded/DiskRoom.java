@@ -69,6 +69,11 @@ final class DiskRoom {
         return !has(reserve() / 2);
     }
 
+    /** The octets that can be written before the disk {@link #isShort}. */
+    long spare() throws RocksDBException {
+        return free() - unflushed() - reserve() * 3 / 2;
+    }
+
     private long reserve() throws RocksDBException {
         long now = System.nanoTime();
         if (now - measured >= SIZE_AGE.toNanos()) {

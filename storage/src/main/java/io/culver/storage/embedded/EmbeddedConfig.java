@@ -3,6 +3,7 @@ package io.culver.storage.embedded;
 import io.culver.model.DataSize;
 import io.culver.model.HeapShare;
 import java.nio.file.Path;
+import java.time.Duration;
 
 /**
  * Directory and memory of an embedded store.
@@ -11,9 +12,20 @@ import java.nio.file.Path;
  * @param blockCache memory for cached blocks
  * @param writeBuffers memory for writes that are not in a table file yet
  * @param upgradesFormat whether a store of an earlier format gets the latest one
+ * @param scrubInterval between two rewrites of the files, which remove deleted data; zero for none
  */
 public record EmbeddedConfig(
-        Path directory, DataSize blockCache, DataSize writeBuffers, boolean upgradesFormat) {
+        Path directory,
+        DataSize blockCache,
+        DataSize writeBuffers,
+        boolean upgradesFormat,
+        Duration scrubInterval) {
+    /** A store that is scrubbed each week. */
+    public EmbeddedConfig(
+            Path directory, DataSize blockCache, DataSize writeBuffers, boolean upgradesFormat) {
+        this(directory, blockCache, writeBuffers, upgradesFormat, Duration.ofDays(7));
+    }
+
     public static EmbeddedConfig in(Path directory) {
         // A small heap stands for a small machine.
         long buffers =

@@ -10,6 +10,7 @@ import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.Parcel;
+import io.culver.storage.FileScrub;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -170,6 +171,11 @@ public final class ParcelBlobs implements BlobStore {
             found.putAll(chunks);
             missing.removeAll(chunks.keySet());
         }
+    }
+
+    @Override
+    public Optional<FileScrub> scrub() {
+        return rows.scrub();
     }
 
     @Override

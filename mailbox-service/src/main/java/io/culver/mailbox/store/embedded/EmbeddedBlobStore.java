@@ -9,6 +9,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
+import io.culver.storage.FileScrub;
 import io.culver.storage.embedded.Batch;
 import io.culver.storage.embedded.ColumnFamily;
 import io.culver.storage.embedded.Database;
@@ -16,6 +17,7 @@ import io.culver.storage.embedded.RowKeys;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The octets of messages in RocksDB, with the key {@code blob chunk}. Writes are not synchronous:
@@ -125,6 +127,11 @@ final class EmbeddedBlobStore implements BlobStore {
     @Override
     public void freeDisk() {
         database.freeNow(ColumnFamily.CHUNK);
+    }
+
+    @Override
+    public Optional<FileScrub> scrub() {
+        return Optional.of(database.scrub());
     }
 
     private static byte[] key(BlobId blob, int chunk) {

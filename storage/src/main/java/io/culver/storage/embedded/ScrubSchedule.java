@@ -1,0 +1,75 @@
+package io.culver.storage.embedded;
+
+import io.culver.file.PrivateFiles;
+import io.culver.storage.FileScrub;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Begins a {@link Scrub} when the time in the file {@code SCRUBBED} is an interval ago.
+ * Thread-safe.
+ */
+final class ScrubSchedule implements FileScrub {
+    private static final Logger log = LoggerFactory.getLogger(ScrubSchedule.class);
+
+    private final Path mark;
+    private final Duration interval;
+    private final DiskCleaner cleaner;
+    private final RocksGuard guard;
+    private final Supplier<Scrub> scrubs;
+
+    ScrubSchedule(
+            EmbeddedConfig config, DiskCleaner cleaner, RocksGuard guard, Supplier<Scrub> scrubs) {
+        this.mark = config.directory().resolve("SCRUBBED");
+        this.interval = config.scrubInterval();
+        this.cleaner = cleaner;
+        this.guard = guard;
+        this.scrubs = scrubs;
+    }
+
+    @Override
+    public synchronized boolean runIfDue(Instant now) {
+        if (interval.isZero()) {
+            return false;
+        }
+        if (Files.notExists(mark)) {
+            // Not at once: after an upgrade or a restore, the disk has other work.
+            guard.ifOpen(() -> note(now));
+            return false;
+        }
+        if (Duration.between(last(), now).abs().compareTo(interval) < 0) {
+            return false;
+        }
+        log.atInfo().log("Scrubbing the store's files of deleted data");
+        try (Scrub scrub = scrubs.get()) {
+            cleaner.run(scrub);
+        }
+        guard.ifOpen(() -> note(now));
+        log.atInfo().addKeyValue("deleted_before", now).log("Store's files are scrubbed");
+        return true;
+    }
+
+    private Instant last() {
+        try {
+            return Instant.parse(DataDirectory.text(mark).strip());
+        } catch (IOException | DateTimeParseException _) {
+            return Instant.EPOCH;
+        }
+    }
+
+    private void note(Instant time) {
+        try {
+            PrivateFiles.write(mark, time + "\n");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
