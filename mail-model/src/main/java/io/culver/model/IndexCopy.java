@@ -7,10 +7,16 @@ import java.util.List;
  *
  * @param format version of the index format
  * @param indexedSeq the last change that the index contains
+ * @param purged the account's last loss of mail whose text the files no longer have
  */
-public record IndexCopy(String format, ModSeq indexedSeq, List<IndexFile> files) {
+public record IndexCopy(String format, ModSeq indexedSeq, List<IndexFile> files, ModSeq purged) {
     public IndexCopy {
         files = List.copyOf(files);
+    }
+
+    /** A copy that was never purged. */
+    public IndexCopy(String format, ModSeq indexedSeq, List<IndexFile> files) {
+        this(format, indexedSeq, files, ModSeq.ZERO);
     }
 
     /** The total size of the files, in octets. */

@@ -51,7 +51,8 @@ public final class CoreHooks {
         receivers.forEach(it -> it.resume(account, receiver));
     }
 
-    boolean sweep(AccountId account) {
+    /** Does for one account what a round of sweeping does. Returns whether anything was due. */
+    public boolean sweep(AccountId account) {
         boolean wasDue = false;
         for (Predicate<AccountId> it : sweepers) {
             wasDue |= it.test(account);

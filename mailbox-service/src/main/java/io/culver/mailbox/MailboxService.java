@@ -16,7 +16,9 @@ import io.culver.mailbox.grpc.SweepingGrpcService;
 import io.culver.mailbox.grpc.WorkInterceptor;
 import io.culver.mailbox.handover.AccountsInUse;
 import io.culver.mailbox.ingest.FileChunks;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.AccountOwners;
+import io.culver.mailbox.owner.AccountRetention;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.owner.LogBounds;
 import io.culver.mailbox.owner.OwnerEnvironment;
@@ -24,8 +26,10 @@ import io.culver.mailbox.owner.OwnerMetrics;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
+import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.mailbox.round.Rounds;
+import io.culver.mailbox.search.CopyPurges;
 import io.culver.mailbox.search.IndexCopies;
 import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.TextSearch;
@@ -36,7 +40,9 @@ import io.culver.mailbox.upkeep.SweepRounds;
 import io.culver.mailbox.watch.Announcements;
 import io.culver.mailbox.watch.DialogueFollowers;
 import io.culver.mailbox.watch.Watches;
+import io.culver.mailbox.work.Step;
 import io.culver.proto.dialogue.DialogueRules;
+import io.culver.storage.FileScrub;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
@@ -49,6 +55,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -112,12 +119,22 @@ public final class MailboxService implements AutoCloseable {
                         new FileChunks(store.blobs(), threads()),
                         outside.map(OutsideContents::files));
         var indexCopies =
-                new IndexCopies(store.indexManifests(), files, node.clock(), node.random());
+                new IndexCopies(
+                        store.indexManifests(),
+                        files,
+                        textSearch::forget,
+                        node.clock(),
+                        node.random());
 
         copy = StoreCopy.of(store, node.clock());
         quotas = new StandardQuotas(store.accounts().registry(), node.clock());
         owners = newOwners(store, outside.map(it -> it.deleting(deleter)).orElse(deleter));
-        hooks.onSweep(owners.retention()::sweep);
+        sweepWith(
+                new CopyPurges(
+                        indexCopies,
+                        outside.map(OutsideContents::files),
+                        textSearch,
+                        node.clock()));
         watches = new Watches(owners, node.workload().inBackground(threads()), node.meters());
         dialogues = DialogueFollowers.of(new DialogueRules(node.clock()));
         unfollowPeers = node.peers().follow(dialogues.rules());
@@ -137,6 +154,12 @@ public final class MailboxService implements AutoCloseable {
         all.add(new DialoguesGrpcService(dialogues));
         services = new GuardedServices(all, checks(), node.peers(), node.meters());
         startRounds();
+    }
+
+    private void sweepWith(CopyPurges purges) {
+        AccountRetention retention = owners.retention();
+        hooks.onSweep(account ->
+                retention.sweep(account, (lost, isNew) -> purges.advance(account, lost, isNew)));
     }
 
     private List<ServerInterceptor> checks() {
@@ -214,6 +237,7 @@ public final class MailboxService implements AutoCloseable {
      * Begins to delete what is beyond the retention. To be called once, when all hooks are added.
      */
     public void startSweeping() {
+        mail.store().blobs().scrub().ifPresent(it -> node.rounds().start(scrubbing(it)));
         if (config.sweptPerSecond() > 0) {
 
             var sweeps =
@@ -227,6 +251,15 @@ public final class MailboxService implements AutoCloseable {
                             node.meters());
             node.rounds().start(sweeps.round());
         }
+    }
+
+    private Round scrubbing(FileScrub scrub) {
+        Consumer<Pass> work =
+                pass -> {
+                    var _ = Step.elsewhere(() -> scrub.runIfDue(node.clock().instant()));
+                    pass.nextAfter(RetentionLimits.SCRUB_CHECK);
+                };
+        return Round.every(RetentionLimits.SCRUB_RETRY, "scrub", work);
     }
 
     public AccountRemoval removal() {

@@ -11,7 +11,8 @@ public final class IndexCopyCodec {
         var message =
                 io.culver.proto.mailbox.v1.IndexCopy.newBuilder()
                         .setFormat(copy.format())
-                        .setIndexedSeq(copy.indexedSeq().value());
+                        .setIndexedSeq(copy.indexedSeq().value())
+                        .setPurgedSeq(copy.purged().value());
         for (IndexFile file : copy.files()) {
             message.addFilesBuilder()
                     .setName(file.name())
@@ -26,7 +27,8 @@ public final class IndexCopyCodec {
         return new IndexCopy(
                 message.getFormat(),
                 NumberCodec.modSeq(message.getIndexedSeq()),
-                message.getFilesList().stream().map(IndexCopyCodec::decode).toList());
+                message.getFilesList().stream().map(IndexCopyCodec::decode).toList(),
+                NumberCodec.modSeq(message.getPurgedSeq()));
     }
 
     private static IndexFile decode(io.culver.proto.mailbox.v1.IndexFile message) {

@@ -30,6 +30,9 @@ import io.culver.search.ingest.RecentReader;
 import io.culver.search.ingest.RenewalPass;
 import io.culver.search.ingest.RenewalSweep;
 import io.culver.search.limits.SearchLimits;
+import io.culver.search.purge.CopyPurge;
+import io.culver.search.purge.IndexPurge;
+import io.culver.search.purge.Purges;
 import io.culver.search.query.FindInCopy;
 import io.culver.search.query.FindMessages;
 import io.culver.search.upkeep.InspectIndex;
@@ -89,6 +92,7 @@ public final class SearchService implements AutoCloseable {
     private final FindInCopy findInCopy;
     private final IndexRenewal renewal;
     private final RenewalSweep sweep;
+    private final Purges purges;
     private final SearchGrpcService service;
     private final UpkeepGrpcService upkeep;
     private final VerifyIndex verifyIndex;
@@ -130,7 +134,8 @@ public final class SearchService implements AutoCloseable {
         this.recent = new RecentReader(feed, indexes, follower, documents, metrics);
         this.findInCopy =
                 new FindInCopy(indexes, copyReader, new CopyCompleter(feed, documents, metrics));
-        this.service = queries(config, random);
+        this.purges = purges(feed, copies, hasCopies);
+        this.service = queries(config, followDeletions(feed, copies, random), random);
         this.verifyIndex =
                 new VerifyIndex(
                         feed,
@@ -146,7 +151,6 @@ public final class SearchService implements AutoCloseable {
                         new InspectIndex(indexes, queryThreads, copyReader),
                         new RebuildIndex(feed, indexes, follower, copyReader, copyScheduler),
                         verifyIndex);
-        followDeletions(feed, copies, random);
         startMaintenance(config, copies, clock);
         register();
     }
@@ -158,7 +162,8 @@ public final class SearchService implements AutoCloseable {
         };
     }
 
-    private SearchGrpcService queries(SearchConfig config, RandomGenerator random) {
+    private SearchGrpcService queries(
+            SearchConfig config, DeletedAccounts deleted, RandomGenerator random) {
         Predicate<AccountId> hasCopy = config.copies().areKept() ? copyReader::has : _ -> false;
         return new SearchGrpcService(
                 config.name(),
@@ -166,17 +171,28 @@ public final class SearchService implements AutoCloseable {
                 findInCopy,
                 new EagerFollower(
                         follower, config.isEager(), indexes::isHere, hasCopy, timer, random),
+                purges,
+                deleted,
                 timer);
     }
 
-    private void followDeletions(AccountFeed feed, CopyStore copies, RandomGenerator random) {
-        new DeletedAccounts(
+    private Purges purges(AccountFeed feed, CopyStore copies, boolean hasCopies) {
+        var local = new IndexPurge(feed, indexes, follower, indexingThreads);
+        var withCopy = new CopyPurge(local, copies, copyReader, copyScheduler);
+        return new Purges(local, hasCopies ? Optional.of(withCopy) : Optional.empty(), meters);
+    }
+
+    private DeletedAccounts followDeletions(
+            AccountFeed feed, CopyStore copies, RandomGenerator random) {
+        var deleted =
+                new DeletedAccounts(
                         feed,
                         indexes,
                         account -> copies.drop(account, Optional.empty()),
                         timer,
-                        random)
-                .start();
+                        random);
+        deleted.start();
+        return deleted;
     }
 
     private void startMaintenance(SearchConfig config, CopyStore copies, Clock clock) {
@@ -187,6 +203,8 @@ public final class SearchService implements AutoCloseable {
         if (config.isEager()) {
             sweep.start();
         }
+        purges.start();
+        verifyIndex.deleteLeftovers();
         schedule(SearchLimits.MAINTENANCE, this::maintain);
         schedule(SearchLimits.COPY_CHECK, copyScheduler::uploadDue);
     }
@@ -296,6 +314,7 @@ public final class SearchService implements AutoCloseable {
     @Override
     public void close() {
         sweep.close();
+        purges.close();
         workers.close(); // while the timer can still kill them
         timer.shutdownNow();
         renewal.close();

@@ -7,6 +7,7 @@ import io.culver.model.SearchCriteria;
 import io.culver.proto.CriteriaCodec;
 import io.culver.proto.IdCodec;
 import io.culver.proto.search.v1.AdvanceRequest;
+import io.culver.proto.search.v1.PurgeRequest;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.search.copy.CopySettings;
@@ -92,6 +93,14 @@ final class SearchRig implements AutoCloseable {
                         AdvanceRequest.newBuilder()
                                 .setAccountId(IdCodec.encode(account))
                                 .setIsStandingIn(isStandingIn)
+                                .build());
+    }
+
+    void purge(AccountId account, boolean isDeleted) {
+        stub().purge(
+                        PurgeRequest.newBuilder()
+                                .setAccountId(IdCodec.encode(account))
+                                .setIsDeleted(isDeleted)
                                 .build());
     }
 

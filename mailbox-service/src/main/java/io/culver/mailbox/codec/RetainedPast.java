@@ -11,9 +11,12 @@ import java.util.List;
  * @param bases older checkpoints, oldest first
  * @param archives of entries, oldest first, without a gap up to the log's floor
  * @param swept contents that were expunged up to this change have been deleted
+ * @param lost the value of {@code swept} after the last sweep that may have deleted mail
  */
-public record RetainedPast(List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept) {
-    public static final RetainedPast NOTHING = new RetainedPast(List.of(), List.of(), ModSeq.ZERO);
+public record RetainedPast(
+        List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept, ModSeq lost) {
+    public static final RetainedPast NOTHING =
+            new RetainedPast(List.of(), List.of(), ModSeq.ZERO, ModSeq.ZERO);
 
     public RetainedPast {
         bases = List.copyOf(bases);

@@ -78,6 +78,8 @@ public final class RootCodec {
         root.retained().bases().forEach(it -> message.addBases(encode(it)));
         root.retained().archives().forEach(it -> message.addArchives(encode(it)));
         message.setSweptSeq(root.retained().swept().value());
+        message.setSweptWithoutLoss(
+                root.retained().swept().value() - root.retained().lost().value());
         root.hash().ifPresent(it -> message.setHash(IdCodec.encode(it.value())));
         root.previous()
                 .ifPresent(it ->
@@ -178,7 +180,8 @@ public final class RootCodec {
                 new RetainedPast(
                         message.getBasesList().stream().map(RootCodec::base).toList(),
                         message.getArchivesList().stream().map(RootCodec::archive).toList(),
-                        NumberCodec.modSeq(message.getSweptSeq())));
+                        NumberCodec.modSeq(message.getSweptSeq()),
+                        NumberCodec.modSeq(message.getSweptSeq() - message.getSweptWithoutLoss())));
     }
 
     private static Superseded superseded(CheckpointProto.Root message) {

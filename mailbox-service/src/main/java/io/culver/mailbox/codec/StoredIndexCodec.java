@@ -25,11 +25,15 @@ public final class StoredIndexCodec {
             message.addPlanned(file(planned.blob()).setMilliseconds(planned.time().toEpochMilli()));
         }
         index.doomed().forEach(blob -> message.addDoomed(file(blob)));
+        message.setClearedSeq(index.cleared().value());
+        index.due().ifPresent(it -> message.setDueMilliseconds(it.toEpochMilli()));
         return ChecksummedFrame.seal(message.build(), place(account));
     }
 
     private static void encode(IndexCopy copy, IndexProto.StoredIndex.Builder message) {
-        message.setFormat(copy.format()).setIndexedSeq(copy.indexedSeq().value());
+        message.setFormat(copy.format())
+                .setIndexedSeq(copy.indexedSeq().value())
+                .setPurgedSeq(copy.purged().value());
         for (IndexFile file : copy.files()) {
             message.addFiles(
                     file(new StoredIndex.Blob(file.blob(), file.size()))
@@ -59,7 +63,8 @@ public final class StoredIndexCodec {
                                         new ModSeq(message.getIndexedSeq()),
                                         message.getFilesList().stream()
                                                 .map(StoredIndexCodec::file)
-                                                .toList()))
+                                                .toList(),
+                                        new ModSeq(message.getPurgedSeq())))
                         : Optional.empty();
         return new StoredIndex(
                 copy,
@@ -68,7 +73,11 @@ public final class StoredIndexCodec {
                                 new StoredIndex.Planned(
                                         blob(it), Instant.ofEpochMilli(it.getMilliseconds())))
                         .toList(),
-                message.getDoomedList().stream().map(StoredIndexCodec::blob).toList());
+                message.getDoomedList().stream().map(StoredIndexCodec::blob).toList(),
+                new ModSeq(message.getClearedSeq()),
+                message.hasDueMilliseconds()
+                        ? Optional.of(Instant.ofEpochMilli(message.getDueMilliseconds()))
+                        : Optional.empty());
     }
 
     private static IndexFile file(IndexProto.StoredIndexFile file) {

@@ -1,7 +1,9 @@
 package io.culver.mailbox.contents;
 
 import io.culver.mailbox.codec.meta.StoredMeta;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.ingest.ContentBlob;
+import io.culver.mailbox.ingest.SweptReplies;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.store.BlobStore;
@@ -15,6 +17,7 @@ import io.culver.model.MessageMeta;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,9 +42,20 @@ public final class DeleteContents implements ContentDeleter {
      */
     @Override
     public int delete(AccountId account, List<EmailId> emails) {
+        return deletePages(account, emails, _ -> {});
+    }
+
+    @Override
+    public int sweep(AccountId account, List<EmailId> emails, AccountState present) {
+        return deletePages(account, emails, new SweptReplies(metas, account, present)::unlink);
+    }
+
+    private int deletePages(
+            AccountId account, List<EmailId> emails, Consumer<MetaPage> beforeEach) {
         int deleted = 0;
         for (int from = 0; from < emails.size(); ) {
             MetaPage page = metas.get(account, emails.subList(from, emails.size()));
+            beforeEach.accept(page);
             for (var found : page.found().entrySet()) {
                 if (delete(account, found.getKey(), found.getValue())) {
                     deleted++;

@@ -4,6 +4,7 @@ import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
 import io.culver.model.IndexFile;
+import io.culver.model.ModSeq;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -19,9 +20,17 @@ import java.util.stream.Stream;
  * @param planned blobs being uploaded for the next copy
  * @param doomed blobs that can no longer be installed. The process that writes this version deletes
  *     them; the next version leaves them out.
+ * @param cleared the account's last loss of mail whose text no dropped file has, also in a bucket
+ * @param due since when the copy is known to need a purge
  */
-public record StoredIndex(Optional<IndexCopy> copy, List<Planned> planned, List<Blob> doomed) {
-    public static final StoredIndex EMPTY = new StoredIndex(Optional.empty(), List.of(), List.of());
+public record StoredIndex(
+        Optional<IndexCopy> copy,
+        List<Planned> planned,
+        List<Blob> doomed,
+        ModSeq cleared,
+        Optional<Instant> due) {
+    public static final StoredIndex EMPTY =
+            new StoredIndex(Optional.empty(), List.of(), List.of(), ModSeq.ZERO, Optional.empty());
 
     public StoredIndex {
         planned = List.copyOf(planned);
@@ -44,7 +53,9 @@ public record StoredIndex(Optional<IndexCopy> copy, List<Planned> planned, List<
                                 plannedSince(expiry),
                                 blobs.stream().map(blob -> new Planned(blob, now)))
                         .toList(),
-                plannedBefore(expiry).toList());
+                plannedBefore(expiry).toList(),
+                hasPlannedBefore(expiry) ? ModSeq.ZERO : cleared,
+                due);
     }
 
     /**
@@ -55,7 +66,28 @@ public record StoredIndex(Optional<IndexCopy> copy, List<Planned> planned, List<
         return new StoredIndex(
                 Optional.empty(),
                 plannedSince(expiry).toList(),
-                Stream.concat(copied(), plannedBefore(expiry)).toList());
+                Stream.concat(copied(), plannedBefore(expiry)).toList(),
+                ModSeq.ZERO,
+                Optional.empty());
+    }
+
+    /** Whether the copy may have text of mail that the account has lost up to this change. */
+    public boolean needsPurge(ModSeq lost) {
+        return copy.filter(it -> lost.isAfter(it.purged())).isPresent();
+    }
+
+    /** Notes that the copy needs a purge. Blobs that were doomed before are left out. */
+    public StoredIndex dueSince(Instant time) {
+        return new StoredIndex(copy, planned, List.of(), cleared, Optional.of(time));
+    }
+
+    /** Notes that all dropped files are deleted. */
+    public StoredIndex clearedUpTo(ModSeq lost) {
+        return new StoredIndex(copy, planned, List.of(), lost, due);
+    }
+
+    public boolean hasPlannedBefore(Instant time) {
+        return plannedBefore(time).findAny().isPresent();
     }
 
     private Stream<Planned> plannedSince(Instant time) {
@@ -84,7 +116,9 @@ public record StoredIndex(Optional<IndexCopy> copy, List<Planned> planned, List<
         return new StoredIndex(
                 Optional.of(next),
                 planned.stream().filter(one -> !used.contains(one.blob)).toList(),
-                copied().filter(blob -> !used.contains(blob)).toList());
+                copied().filter(blob -> !used.contains(blob)).toList(),
+                cleared.isAfter(next.purged()) ? next.purged() : cleared,
+                due.filter(_ -> !needsPurge(next.purged())));
     }
 
     /** All blobs that may be stored. */

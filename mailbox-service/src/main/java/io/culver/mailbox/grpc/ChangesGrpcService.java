@@ -11,6 +11,8 @@ import io.culver.model.AccountNews;
 import io.culver.model.Actor;
 import io.culver.model.EntryHash;
 import io.culver.model.EntryId;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.MailboxDelta;
 import io.culver.model.MailboxId;
 import io.culver.model.ModSeq;
@@ -28,6 +30,9 @@ import io.culver.proto.mailbox.v1.AnnounceResponse;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.ContentsRequest;
 import io.culver.proto.mailbox.v1.ContentsResponse;
+import io.culver.proto.mailbox.v1.KeptContentsRequest;
+import io.culver.proto.mailbox.v1.LossesRequest;
+import io.culver.proto.mailbox.v1.LossesResponse;
 import io.culver.proto.mailbox.v1.NewsRequest;
 import io.culver.proto.mailbox.v1.NewsResponse;
 import io.culver.proto.mailbox.v1.SinceRequest;
@@ -39,6 +44,7 @@ import io.culver.proto.mailbox.v1.WatchResponse;
 import io.culver.proto.server.CallingFrontEnd;
 import io.culver.proto.server.Unary;
 import io.grpc.stub.StreamObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -170,6 +176,24 @@ public final class ChangesGrpcService extends ChangesGrpc.ChangesImplBase {
         boolean isShort =
                 gained.get().emails().getLongCardinality() <= MailboxLimits.EMAIL_IDS_PER_RESPONSE;
         streaming.answer(responses, isShort, out -> send(gained.get(), out));
+    }
+
+    @Override
+    public void losses(LossesRequest request, StreamObserver<LossesResponse> response) {
+        if (request.getAmongCount() > MailboxLimits.IDS_PER_CALL) {
+            throw new MailException(MailError.INVALID, "Too many accounts");
+        }
+        List<AccountId> accounts = request.getAmongList().stream().map(IdCodec::accountId).toList();
+        var answer = LossesResponse.newBuilder();
+        owners.losses().last(accounts).forEach(it -> answer.addLostSeqs(it.value()));
+        Unary.answer(response, answer.build());
+    }
+
+    @Override
+    public void keptContents(
+            KeptContentsRequest request, StreamObserver<ContentsResponse> responses) {
+        NewContents kept = owners.losses().kept(IdCodec.accountId(request.getAccountId()));
+        streaming.answer(responses, out -> send(kept, out));
     }
 
     private static EntryId known(ContentsRequest request) {

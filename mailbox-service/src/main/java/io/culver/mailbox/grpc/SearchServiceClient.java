@@ -21,6 +21,7 @@ import io.culver.proto.routing.Nodes;
 import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.IdentifyRequest;
 import io.culver.proto.search.v1.IdentifyResponse;
+import io.culver.proto.search.v1.PurgeRequest;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
@@ -190,6 +191,31 @@ public final class SearchServiceClient implements TextSearch {
         } catch (StatusRuntimeException e) {
             throw GrpcErrors.fromRead(e);
         }
+    }
+
+    @Override
+    public void purge(AccountId account) {
+        announceLoss(account, false);
+    }
+
+    @Override
+    public void forget(AccountId account) {
+        announceLoss(account, true);
+    }
+
+    /** The call has no context, as it outlasts the one that causes it. */
+    private void announceLoss(AccountId account, boolean isDeleted) {
+        var request =
+                PurgeRequest.newBuilder()
+                        .setAccountId(IdCodec.encode(account))
+                        .setIsDeleted(isDeleted)
+                        .build();
+        var node =
+                SearchGrpc.newFutureStub(search.of(account))
+                        .withDeadlineAfter(MailboxLimits.NOTICE_TIMEOUT);
+        Context.ROOT.run(() -> {
+            var _ = node.purge(request);
+        });
     }
 
     private SearchGrpc.SearchBlockingStub within(AccountId account, Duration timeout) {

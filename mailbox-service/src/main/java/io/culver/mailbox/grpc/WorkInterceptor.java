@@ -81,7 +81,11 @@ public final class WorkInterceptor implements ServerInterceptor {
                             "Directory/FindRecipient",
                             "Quotas/HasRoom" ->
                             Job.Kind.COMMAND;
-                    case "Changes/Contents", "Directory/AccountIds", "Sweeping/Sweep" ->
+                    case "Changes/Contents",
+                            "Changes/Losses",
+                            "Changes/KeptContents",
+                            "Directory/AccountIds",
+                            "Sweeping/Sweep" ->
                             Job.Kind.BACKGROUND;
                     default ->
                             switch (method.substring(0, method.indexOf('/'))) {

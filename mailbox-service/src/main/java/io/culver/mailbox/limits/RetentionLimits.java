@@ -65,6 +65,18 @@ public final class RetentionLimits {
     /** Past slices that a node sweeps when it starts or takes over: those of 20 minutes. */
     public static final int SWEEP_CATCH_UP = 60;
 
+    /**
+     * How long a search node has to purge the copy of an index: it is asked in two rounds, and the
+     * third deletes the copy.
+     */
+    public static final Duration COPY_PURGE = Duration.ofHours(10);
+
+    /** Time between two checks whether the files of the embedded store are due for a scrub. */
+    public static final Duration SCRUB_CHECK = Duration.ofMinutes(10);
+
+    /** Time after a scrub that has failed, as each attempt reads the whole store. */
+    public static final Duration SCRUB_RETRY = Duration.ofHours(12);
+
     /** How long another node may take to load and sweep an account. */
     public static final Duration SWEEP_CALL = Duration.ofMinutes(2);
 

@@ -94,6 +94,10 @@ public final class AccountOwners implements AutoCloseable {
         return statuses;
     }
 
+    public AccountLosses losses() {
+        return new AccountLosses(environment, damaged);
+    }
+
     public AccountRetention retention() {
         return retention;
     }

@@ -1,12 +1,15 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.codec.CheckpointRoot;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -92,31 +95,55 @@ public final class AccountRetention {
      * @return whether there may have been something to delete
      */
     public boolean sweep(AccountId account) {
-        Optional<Head> head = damaged.head(account);
-        return head.filter(it -> !it.isFollowing()).isPresent()
-                && damaged.isSound(account)
-                && isSweepDue(account, head.get())
-                && owner.apply(account).sweep();
+        return sweep(account, (_, _) -> {});
     }
 
-    private boolean isSweepDue(AccountId account, Head head) {
+    /** The same, and then reports the account's last loss, unless it has never had one. */
+    public boolean sweep(AccountId account, LossListener listener) {
+        Optional<Head> head = damaged.head(account).filter(it -> !it.isFollowing());
+        if (head.isEmpty() || !damaged.isSound(account)) {
+            return false;
+        }
+        Examined before = examineUnlessReplaced(account, head.get());
+        boolean isSwept = before.isDue && owner.apply(account).sweep();
+        ModSeq lost = isSwept ? new AccountLosses(environment, damaged).last(account) : before.lost;
+        if (lost.isAfter(ModSeq.ZERO)) {
+            listener.accept(lost, lost.isAfter(before.lost));
+        }
+        return isSwept;
+    }
+
+    /**
+     * Receives an account's {@linkplain AccountLosses last loss}, and whether this sweep caused it.
+     */
+    public interface LossListener {
+        void accept(ModSeq lost, boolean isNew);
+    }
+
+    private record Examined(boolean isDue, ModSeq lost) {}
+
+    private Examined examineUnlessReplaced(AccountId account, Head head) {
         try {
-            return damaged.watch(account, head, () -> isDue(account, head));
+            return damaged.watch(account, head, () -> examine(account, head));
         } catch (MailException failure) {
             if (damaged.isCurrent(account, head)) {
                 throw failure;
             }
-            return false; // the checkpoint was replaced, and the new one has swept
+            return new Examined(false, ModSeq.ZERO); // the new checkpoint has swept
         }
     }
 
-    private boolean isDue(AccountId account, Head head) {
+    private Examined examine(AccountId account, Head head) {
+        Optional<CheckpointRoot> root =
+                head.checkpoint().map(new CheckpointReader(account, environment)::root);
         InstalledCheckpoint stored =
-                head.checkpoint()
-                        .map(new CheckpointReader(account, environment)::readInstalled)
+                root.map(it ->
+                                InstalledCheckpoint.of(
+                                        head.checkpoint().orElseThrow(), it, Map.of()))
                         .orElse(InstalledCheckpoint.NOTHING);
-        return new Sweeper(account, environment, environment.retention(account))
-                .isDue(head, stored);
+        var sweeper = new Sweeper(account, environment, environment.retention(account));
+        return new Examined(
+                sweeper.isDue(head, stored), root.map(AccountLosses::last).orElse(ModSeq.ZERO));
     }
 
     /**

@@ -123,9 +123,10 @@ final class CheckpointInstaller {
      */
     private RetentionPlan retention(Head head, ModSeq next, InstalledCheckpoint before) {
         Retention kept = environment.retention(account);
-        ModSeq swept = new Sweeper(account, environment, kept).sweep(head, before);
+        Sweeper.Swept swept = new Sweeper(account, environment, kept).sweep(head, before);
         Duration interval = kept.period().dividedBy(RetentionLimits.BASES);
-        return RetentionPlan.of(before, next, swept, interval);
+        RetentionPlan plan = RetentionPlan.of(before, next, swept.upTo(), interval);
+        return swept.hasLostMail() ? plan : plan.withoutLossSince(before);
     }
 
     private void installed(InstalledCheckpoint next, ModSeq floor) {

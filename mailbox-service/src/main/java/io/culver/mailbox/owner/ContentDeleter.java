@@ -1,5 +1,6 @@
 package io.culver.mailbox.owner;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import java.util.List;
@@ -8,6 +9,9 @@ import java.util.List;
 public interface ContentDeleter {
     /** Deletes contents by their metas. Returns how many existed. */
     int delete(AccountId account, List<EmailId> emails);
+
+    /** The same, with the links to their threads that no message of the present state needs. */
+    int sweep(AccountId account, List<EmailId> emails, AccountState present);
 
     /** Deletes chunks without a meta, which an interrupted upload may have left. */
     void deleteWithoutMeta(AccountId account, List<EmailId> emails);

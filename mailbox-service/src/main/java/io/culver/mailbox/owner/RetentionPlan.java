@@ -22,10 +22,24 @@ import java.util.Set;
  * that follow.
  *
  * @param swept contents that were expunged up to this change have been deleted
+ * @param lost as in {@link RetainedPast}
  * @param freed objects that are not needed once the checkpoint is installed
  */
 record RetentionPlan(
-        List<BaseCheckpoint> bases, List<Archive> archives, ModSeq swept, List<ObjectId> freed) {
+        List<BaseCheckpoint> bases,
+        List<Archive> archives,
+        ModSeq swept,
+        ModSeq lost,
+        List<ObjectId> freed) {
+    /** A plan whose sweep may have deleted mail. */
+    RetentionPlan(
+            List<BaseCheckpoint> bases,
+            List<Archive> archives,
+            ModSeq swept,
+            List<ObjectId> freed) {
+        this(bases, archives, swept, swept, freed);
+    }
+
     /**
      * Plans the retention. The checkpoint that is about to be replaced becomes another base if
      * there is none yet or the last one is old enough.
@@ -97,6 +111,11 @@ record RetentionPlan(
         return first;
     }
 
+    /** This plan, if no mail was deleted since {@code before}. */
+    RetentionPlan withoutLossSince(InstalledCheckpoint before) {
+        return new RetentionPlan(bases, archives, swept, before.retained().lost(), freed);
+    }
+
     /** Whether this plan drops more of the past than {@code before} did. */
     boolean sweepsBeyond(InstalledCheckpoint before) {
         return swept.isAfter(before.retained().swept());
@@ -106,7 +125,7 @@ record RetentionPlan(
     RetentionPlan with(List<Archive> others, List<ObjectId> merged) {
         List<ObjectId> all = new ArrayList<>(freed);
         all.addAll(merged);
-        return new RetentionPlan(bases, others, swept, all);
+        return new RetentionPlan(bases, others, swept, lost, all);
     }
 
     /**
@@ -120,7 +139,7 @@ record RetentionPlan(
         if (bases.isEmpty()) {
             List<ObjectId> all = new ArrayList<>(freed);
             all.addAll(unused);
-            return new RetentionPlan(bases, archives, swept, all);
+            return new RetentionPlan(bases, archives, swept, lost, all);
         }
         Map<ObjectId, ModSeq> written = new HashMap<>();
         for (CheckpointRoot.Bundle it : before.bundles()) {
@@ -140,10 +159,10 @@ record RetentionPlan(
         after.set(
                 bases.size() - 1,
                 new BaseCheckpoint(newest.seq(), newest.time(), newest.root(), held));
-        return new RetentionPlan(after, archives, swept, all);
+        return new RetentionPlan(after, archives, swept, lost, all);
     }
 
     RetainedPast retained() {
-        return new RetainedPast(bases, archives, swept);
+        return new RetainedPast(bases, archives, swept, lost);
     }
 }

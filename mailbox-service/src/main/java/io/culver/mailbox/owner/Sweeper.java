@@ -49,19 +49,28 @@ final class Sweeper {
     }
 
     /**
+     * The result of a sweep.
+     *
+     * @param upTo the change up to which the past need not be kept any more
+     * @param hasLostMail whether messages were deleted, also by an earlier attempt
+     */
+    record Swept(ModSeq upTo, boolean hasLostMail) {}
+
+    /**
      * Sweeps up to the last change that is old enough, as far as its time is known from the
      * checkpoints and the last entry.
      *
      * @param head as read just now
-     * @return the change up to which the past need not be kept any more
      * @throws MailException {@code CORRUPTION}; after any other failure the next checkpoint sweeps
      *     again
      */
-    ModSeq sweep(Head head, InstalledCheckpoint stored) {
+    Swept sweep(Head head, InstalledCheckpoint stored) {
         ModSeq swept = stored.retained().swept();
         try {
             ModSeq end = end(head, stored);
-            return !end.isAfter(swept) || sweep(head, swept, end) ? end : swept;
+            return end.isAfter(swept)
+                    ? environment.metrics().timeSweep(() -> sweep(head, swept, end))
+                    : new Swept(end, false);
         } catch (RuntimeException failure) {
             if (failure instanceof MailException it && it.error() == MailError.CORRUPTION) {
                 throw failure; // a checkpoint must not drop what is needed for the repair
@@ -71,7 +80,7 @@ final class Sweeper {
                     .setCause(failure)
                     .log("Sweeping failed; the next checkpoint retries it");
             environment.metrics().sweepFailed();
-            return swept;
+            return new Swept(swept, false);
         }
     }
 
@@ -89,7 +98,9 @@ final class Sweeper {
         for (LongIterator each = gone.emails.getLongIterator(); each.hasNext(); ) {
             some.add(new EmailId(each.next()));
             if (some.size() == RetentionLimits.SWEPT_AT_ONCE || !each.hasNext()) {
-                environment.metrics().swept(environment.contents().delete(account, some));
+                environment
+                        .metrics()
+                        .swept(environment.contents().sweep(account, some, gone.present));
                 some.clear();
             }
         }
@@ -118,8 +129,10 @@ final class Sweeper {
                 && !timeAfter(checkpoint).isAfter(oldest);
     }
 
-    private boolean sweep(Head head, ModSeq swept, ModSeq end) {
-        return environment.metrics().timeSweep(() -> delete(gone(head, swept, end)));
+    private Swept sweep(Head head, ModSeq swept, ModSeq end) {
+        SweptContents gone = gone(head, swept, end);
+        boolean hasMail = gone.emails.getLongCardinality() > gone.unused.getLongCardinality();
+        return delete(gone) ? new Swept(end, hasMail) : new Swept(swept, false);
     }
 
     private ModSeq end(Head head, InstalledCheckpoint stored) {
@@ -166,6 +179,7 @@ final class Sweeper {
                 new PastReader(account, environment, head).replay(Optional.empty(), gone);
         gone.emails.andNot(NewContents.of(now));
         gone.unused.and(gone.emails);
+        gone.present = now;
         return gone;
     }
 
@@ -179,7 +193,7 @@ final class Sweeper {
         while (each.hasNext() && deleted < RetentionLimits.SWEPT_CONTENTS) {
             some.add(new EmailId(each.next()));
             if (some.size() == RetentionLimits.SWEPT_AT_ONCE || !each.hasNext()) {
-                int count = environment.contents().delete(account, some);
+                int count = environment.contents().sweep(account, some, gone.present);
                 environment
                         .contents()
                         .deleteWithoutMeta(
@@ -206,6 +220,9 @@ final class Sweeper {
 
         /** Reserved email ids that no entry used. */
         private final Roaring64Bitmap unused = new Roaring64Bitmap();
+
+        /** The account at the end of the replay. */
+        private AccountState present = AccountState.EMPTY;
 
         private boolean hasBegun;
         private boolean hasEnded;

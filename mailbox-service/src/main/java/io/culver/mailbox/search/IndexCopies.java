@@ -35,11 +35,23 @@ public final class IndexCopies {
 
     private final IndexManifests manifests;
     private final IndexFiles files;
+    private final Consumer<AccountId> onDeletion;
     private final Clock clock;
     private final RandomGenerator random;
 
     public IndexCopies(
             IndexManifests manifests, IndexFiles files, Clock clock, RandomGenerator random) {
+        this(manifests, files, _ -> {}, clock, random);
+    }
+
+    /** The same, where {@code onDeletion} notifies the search service of a deleted account. */
+    public IndexCopies(
+            IndexManifests manifests,
+            IndexFiles files,
+            Consumer<AccountId> onDeletion,
+            Clock clock,
+            RandomGenerator random) {
+        this.onDeletion = onDeletion;
         this.manifests = manifests;
         this.files = files;
         this.clock = clock;
@@ -156,7 +168,7 @@ public final class IndexCopies {
         }
     }
 
-    /** Deletes the copy of a deleted account, if the store is available. */
+    /** Deletes the copy and the index of a deleted account, as far as they can be reached. */
     public void forget(AccountId account) {
         try {
             drop(account, Optional.empty());
@@ -167,10 +179,11 @@ public final class IndexCopies {
                     .setCause(e)
                     .log("Search index copy not deleted; the search service retries later");
         }
+        onDeletion.accept(account);
     }
 
     /** Replaces the manifest, and then deletes the blobs that nobody can install any more. */
-    private Optional<UUID> swap(
+    Optional<UUID> swap(
             AccountId account, Optional<UUID> version, StoredIndex index, StoredIndex next) {
         index.doomed().forEach(this::delete); // the next manifest may not name them
         var manifest = new IndexManifest(newId(), StoredIndexCodec.encode(next, account));
@@ -193,7 +206,7 @@ public final class IndexCopies {
                 .toList();
     }
 
-    private Optional<Stored> read(AccountId account) {
+    Optional<Stored> read(AccountId account) {
         return manifests.find(account).map(it -> open(account, it));
     }
 
@@ -215,5 +228,5 @@ public final class IndexCopies {
         return new UUID(random.nextLong(), random.nextLong());
     }
 
-    private record Stored(UUID version, StoredIndex index) {}
+    record Stored(UUID version, StoredIndex index) {}
 }

@@ -39,10 +39,13 @@ public final class IndexFiles {
         return new BlobId(new UUID(high, random.getLeastSignificantBits()));
     }
 
+    /** Whether this is the id of a file in a bucket. */
+    public static boolean isInBucket(BlobId blob) {
+        return blob.value().getMostSignificantBits() >>> Integer.SIZE == IN_BUCKET;
+    }
+
     private Optional<LargeFiles> bucketOf(Optional<AccountId> account, BlobId blob) {
-        return bucket.filter(_ ->
-                account.isPresent()
-                        && blob.value().getMostSignificantBits() >>> Integer.SIZE == IN_BUCKET);
+        return bucket.filter(_ -> account.isPresent() && isInBucket(blob));
     }
 
     void write(Optional<AccountId> account, BlobId blob, long offset, Octets piece) {

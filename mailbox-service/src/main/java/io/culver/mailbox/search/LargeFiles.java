@@ -6,12 +6,14 @@ import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.Octets;
 import io.culver.model.Span;
+import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * The files of index copies that are in a bucket. Nobody deletes them: they are collected some
- * weeks after their manifest has dropped them. Methods fail with {@code UNAVAILABLE} if the bucket
- * cannot be used.
+ * The files of index copies that are in a bucket. They are collected some weeks after their
+ * manifest has dropped them, unless the account loses mail before. Methods fail with {@code
+ * UNAVAILABLE} if the bucket cannot be used.
  */
 public interface LargeFiles {
     /** Whether a new file of this size goes here. */
@@ -25,4 +27,13 @@ public interface LargeFiles {
      * if one is lost or damaged.
      */
     void read(AccountId account, BlobId blob, DataSize size, Span range, Consumer<Octets> sink);
+
+    /**
+     * Deletes the account's files that its manifest has dropped.
+     *
+     * @param named the blobs of the manifest; read after the files are listed, so that new ones
+     *     stay
+     * @return false if the bucket cannot be used, which raises its alarm
+     */
+    boolean deleteOthers(AccountId account, Supplier<List<BlobId>> named);
 }

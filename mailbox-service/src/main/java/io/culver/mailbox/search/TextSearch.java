@@ -34,4 +34,13 @@ public interface TextSearch {
 
     /** Announces a change of the account. Fails with {@code UNAVAILABLE} if no node receives it. */
     void advance(AccountId account, ModSeq seq);
+
+    /**
+     * Requests that the account's index and its copy lose the text of swept mail. Does not wait,
+     * and ignores failures: search nodes also check by themselves.
+     */
+    default void purge(AccountId account) {}
+
+    /** Requests that the index of a deleted account is deleted, in the same way. */
+    default void forget(AccountId account) {}
 }

@@ -26,5 +26,8 @@ public interface ThreadLinks {
     /** Stores up to 1,000 links by their slots. Durable as a meta. */
     void put(AccountId account, Map<Integer, Link> links);
 
+    /** Deletes the links in up to 1,000 slots. */
+    void delete(AccountId account, Set<Integer> slots);
+
     void deleteAll(AccountId account);
 }

@@ -193,7 +193,8 @@ class StoredFormatTest {
                     List.of(
                             new RetainedPast.Archive(
                                     new ObjectId(new UUID(9, 7)), new ModSeq(6), 3, 99)),
-                    new ModSeq(4));
+                    new ModSeq(4),
+                    new ModSeq(3));
 
     @Test
     void detectsDamagedArchives() {

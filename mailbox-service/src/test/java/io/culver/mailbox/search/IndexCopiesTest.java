@@ -1,11 +1,14 @@
 package io.culver.mailbox.search;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.ingest.FileChunks;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.mailbox.store.Store;
@@ -19,11 +22,14 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.model.SearchCriteria;
 import io.culver.testkit.ManualClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -185,6 +191,72 @@ class IndexCopiesTest {
                         .error());
         List<DataSize> most = sizes.subList(1, sizes.size());
         assertTrue(copies.plan(ANNE, Optional.empty(), most, true).isPresent());
+    }
+
+    /** Records the requests to purge, and does nothing. */
+    private record IdleSearch(List<AccountId> requests) implements TextSearch {
+        @Override
+        public TextSearch.Answer query(
+                AccountId account,
+                List<SearchCriteria> criteria,
+                ModSeq minSeq,
+                Duration patience) {
+            throw new MailException(MailError.UNAVAILABLE, "away");
+        }
+
+        @Override
+        public void advance(AccountId account, ModSeq seq) {}
+
+        @Override
+        public void purge(AccountId account) {
+            requests.add(account);
+        }
+    }
+
+    /** Returns whether the search node was asked. */
+    private boolean sweepRound(ModSeq lost) {
+        var search = new IdleSearch(new ArrayList<>());
+        new CopyPurges(copies, Optional.empty(), search, clock).advance(ANNE, lost, false);
+        clock.advance(RetentionLimits.SWEEP_STEP.multipliedBy(DirectorySlice.COUNT));
+        return !search.requests().isEmpty();
+    }
+
+    @Test
+    void theThirdRoundDeletesACopyThatNoSearchNodeHasPurged() {
+        var lost = new ModSeq(9);
+        install(Optional.empty(), "a", 1);
+        assertTrue(sweepRound(lost));
+        IndexFile ofEarlierVersion = install(copies.find(ANNE).version(), "b", 2);
+        assertTrue(sweepRound(lost));
+        assertEquals(Set.of(ofEarlierVersion.blob()), blobs.held());
+        assertFalse(sweepRound(lost));
+        assertEquals(Set.of(), blobs.held());
+        assertEquals(Optional.empty(), copies.find(ANNE).copy());
+    }
+
+    @Test
+    void aPurgedCopyStaysAndAFailedUploadGoes() {
+        var lost = new ModSeq(9);
+        install(Optional.empty(), "a", 1);
+        var _ = write("failed", plan(copies.find(ANNE).version()), 2);
+        assertTrue(sweepRound(lost));
+        IndexCopies.Plan plan = plan(copies.find(ANNE).version());
+        IndexFile purged = write("b", plan, 3);
+        assertTrue(
+                copies.install(
+                                ANNE,
+                                plan.version(),
+                                new IndexCopy("f", lost, List.of(purged), lost))
+                        .isPresent());
+        assertFalse(sweepRound(lost));
+        assertFalse(sweepRound(lost));
+        assertEquals(Set.of(purged.blob()), blobs.held());
+
+        IndexCopies.Found settled = copies.find(ANNE);
+        assertFalse(sweepRound(lost));
+        assertEquals(settled, copies.find(ANNE), "no further write");
+        assertTrue(sweepRound(lost.next()));
+        assertEquals(settled.copy(), copies.find(ANNE).copy(), "the next loss has its own time");
     }
 
     private IndexFile install(Optional<UUID> version, String name, int seed) {

@@ -45,10 +45,10 @@ public final class MethodCallers {
             culver.mailbox.v1.Messages    | frontend-imap        | Search SearchMailboxes Sort Thread
             culver.mailbox.v1.Messages    | frontend-imap search | Describe Read
             culver.mailbox.v1.Changes     | frontend-imap        | Since News Vanished Watch
-            culver.mailbox.v1.Changes     | search               | Contents
+            culver.mailbox.v1.Changes     | search               | Contents Losses KeptContents
             culver.mailbox.v1.Changes     | mailbox              | Announce
             culver.mailbox.v1.Indexes     | search               | Find Plan Write Install Read Drop
-            culver.search.v1.Search       | mailbox              | Query Advance Identify
+            culver.search.v1.Search       | mailbox              | Query Advance Identify Purge
             culver.search.v1.Upkeep       | mailbox              | Inspect Rebuild Verify
             culver.mailbox.v1.Messages             | | Import
             culver.mailbox.v1.Operations  | frontend-http        | Run Upload Download

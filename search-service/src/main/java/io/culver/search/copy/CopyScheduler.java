@@ -88,6 +88,14 @@ public final class CopyScheduler implements AutoCloseable {
         }
     }
 
+    /** Uploads a copy at once, or after the upload that is running. */
+    public void uploadSoon(AccountId account) {
+        if (backlogs.size() < SearchLimits.KNOWN_COPIES) {
+            backlogs.put(account, new Backlog(Instant.EPOCH, 0));
+            start(account);
+        }
+    }
+
     /** Cancels the pending upload of an index that is about to be rebuilt. */
     public void cancel(AccountId account) {
         backlogs.remove(account);

@@ -5,6 +5,7 @@ import io.culver.model.BlobId;
 import io.culver.model.DataSize;
 import io.culver.model.IndexCopy;
 import io.culver.model.IndexFile;
+import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.search.index.IndexSnapshot;
 import io.culver.search.limits.SearchLimits;
@@ -34,7 +35,7 @@ final class CopyWriter {
     enum Outcome {
         /** The copy equals the snapshot. */
         RENEWED,
-        /** The copy is newer than the snapshot: another node uploaded it. */
+        /** The copy is newer than the snapshot, or purged further: another node uploaded it. */
         AHEAD,
         /** Another upload replaced the copy meanwhile. */
         LOST
@@ -42,7 +43,11 @@ final class CopyWriter {
 
     Outcome write(AccountId account, IndexSnapshot snapshot) throws IOException {
         CopyStore.Found found = store.find(account);
-        if (found.copy().filter(it -> it.indexedSeq().isAfter(snapshot.indexedSeq())).isPresent()) {
+        ModSeq purged = found.copy().map(IndexCopy::purged).orElse(ModSeq.ZERO);
+        if (purged.isAfter(snapshot.purged())
+                || found.copy()
+                        .filter(it -> it.indexedSeq().isAfter(snapshot.indexedSeq()))
+                        .isPresent()) {
             return Outcome.AHEAD;
         }
         Map<FileId, IndexFile> stored = new HashMap<>();
@@ -58,7 +63,9 @@ final class CopyWriter {
                 files.add(kept);
             }
         }
-        if (missing.isEmpty() && files.size() == stored.size()) {
+        if (missing.isEmpty()
+                && files.size() == stored.size()
+                && purged.equals(snapshot.purged())) {
             return Outcome.RENEWED;
         }
         return write(account, snapshot, found.version(), files, missing);
@@ -81,7 +88,8 @@ final class CopyWriter {
             write(account, snapshot.directory(), file);
             files.add(file);
         }
-        var copy = new IndexCopy(snapshot.format(), snapshot.indexedSeq(), files);
+        var copy =
+                new IndexCopy(snapshot.format(), snapshot.indexedSeq(), files, snapshot.purged());
         boolean isInstalled = store.install(account, plan.get().version(), copy).isPresent();
         return isInstalled ? Outcome.RENEWED : Outcome.LOST;
     }

@@ -11,6 +11,7 @@ import io.culver.model.MailException;
 import io.culver.model.MessageMeta;
 import io.culver.model.ModSeq;
 import io.culver.model.Octets;
+import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.MetaCodec;
 import io.culver.proto.NumberCodec;
@@ -22,15 +23,19 @@ import io.culver.proto.mailbox.v1.ContentsRequest;
 import io.culver.proto.mailbox.v1.ContentsResponse;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.KeptContentsRequest;
+import io.culver.proto.mailbox.v1.LossesRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.proto.mailbox.v1.ReadRequest;
 import io.culver.proto.mailbox.v1.ReadResponse;
 import io.culver.proto.routing.Nodes;
 import io.culver.search.ingest.AccountFeed;
 import io.culver.search.limits.SearchLimits;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.AbstractStub;
 import io.grpc.stub.BlockingClientCall;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +79,32 @@ public final class GrpcAccountFeed implements AccountFeed {
                     });
         }
         return existing;
+    }
+
+    @Override
+    public Map<AccountId, ModSeq> losses(List<AccountId> accounts) {
+        var request = LossesRequest.newBuilder();
+        accounts.forEach(it -> request.addAmong(IdCodec.encode(it)));
+        try {
+            var response =
+                    bounded(ChangesGrpc.newBlockingStub(mailbox.any())).losses(request.build());
+            Map<AccountId, ModSeq> losses = new HashMap<>();
+            for (int i = 0; i < accounts.size(); i++) {
+                losses.put(accounts.get(i), NumberCodec.modSeq(response.getLostSeqs(i)));
+            }
+            return losses;
+        } catch (StatusRuntimeException e) {
+            throw GrpcErrors.fromRead(e);
+        }
+    }
+
+    @Override
+    public Roaring64NavigableMap kept(AccountId account) {
+        var request = KeptContentsRequest.newBuilder().setAccountId(IdCodec.encode(account));
+        var changes = ChangesGrpc.newBlockingV2Stub(mailbox.of(account));
+        var kept = new Added();
+        takeAll(bounded(changes).keptContents(request.build()), kept::take);
+        return kept.emails;
     }
 
     @Override

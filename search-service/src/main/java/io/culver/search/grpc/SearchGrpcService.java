@@ -14,13 +14,17 @@ import io.culver.proto.search.v1.AdvanceRequest;
 import io.culver.proto.search.v1.AdvanceResponse;
 import io.culver.proto.search.v1.IdentifyRequest;
 import io.culver.proto.search.v1.IdentifyResponse;
+import io.culver.proto.search.v1.PurgeRequest;
+import io.culver.proto.search.v1.PurgeResponse;
 import io.culver.proto.search.v1.QueryRequest;
 import io.culver.proto.search.v1.QueryResponse;
 import io.culver.proto.search.v1.SearchGrpc;
 import io.culver.search.index.Cancellation;
 import io.culver.search.index.Ranking;
+import io.culver.search.ingest.DeletedAccounts;
 import io.culver.search.ingest.EagerFollower;
 import io.culver.search.limits.SearchLimits;
+import io.culver.search.purge.Purges;
 import io.culver.search.query.FindInCopy;
 import io.culver.search.query.FindMessages;
 import io.grpc.Context;
@@ -39,7 +43,7 @@ import org.roaringbitmap.longlong.Roaring64NavigableMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@code culver.search.v1.Search}: queries, and notifications of new mail. */
+/** {@code culver.search.v1.Search}: queries, and notifications of new and of lost mail. */
 public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
     private static final Logger log = LoggerFactory.getLogger(SearchGrpcService.class);
 
@@ -47,6 +51,8 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
     private final FindMessages findMessages;
     private final FindInCopy findInCopy;
     private final EagerFollower follower;
+    private final Purges purges;
+    private final DeletedAccounts deleted;
     private final ScheduledExecutorService timer;
 
     /**
@@ -60,11 +66,15 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
             FindMessages findMessages,
             FindInCopy findInCopy,
             EagerFollower follower,
+            Purges purges,
+            DeletedAccounts deleted,
             ScheduledExecutorService timer) {
         this.name = name;
         this.findMessages = findMessages;
         this.findInCopy = findInCopy;
         this.follower = follower;
+        this.purges = purges;
+        this.deleted = deleted;
         this.timer = timer;
     }
 
@@ -160,6 +170,18 @@ public final class SearchGrpcService extends SearchGrpc.SearchImplBase {
     public void identify(IdentifyRequest request, StreamObserver<IdentifyResponse> response) {
         response.onNext(
                 IdentifyResponse.newBuilder().setName(name).setVersion(VersionCodec.OWN).build());
+        response.onCompleted();
+    }
+
+    @Override
+    public void purge(PurgeRequest request, StreamObserver<PurgeResponse> response) {
+        AccountId account = IdCodec.accountId(request.getAccountId());
+        if (request.getIsDeleted()) {
+            deleted.checkSoon(account);
+        } else {
+            purges.request(account);
+        }
+        response.onNext(PurgeResponse.getDefaultInstance());
         response.onCompleted();
     }
 }

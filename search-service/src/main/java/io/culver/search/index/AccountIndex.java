@@ -14,12 +14,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.lucene.index.DirectoryReader;
-import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.KeepOnlyLastCommitDeletionPolicy;
-import org.apache.lucene.index.LeafReaderContext;
-import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.ReaderManager;
 import org.apache.lucene.index.SnapshotDeletionPolicy;
@@ -27,9 +24,7 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.Collector;
 import org.apache.lucene.search.CollectorManager;
-import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.Query;
-import org.apache.lucene.util.Bits;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /**
@@ -65,6 +60,7 @@ public final class AccountIndex implements Closeable {
     private final int commitEvery;
     private volatile ModSeq indexedSeq;
     private volatile Optional<EntryId> newest;
+    private volatile ModSeq purged;
     private volatile int segments;
 
     /** The heap of added messages that were not flushed when the last run ended. */
@@ -100,6 +96,7 @@ public final class AccountIndex implements Closeable {
         this.commitEvery = commitEvery;
         this.indexedSeq = opened.indexedSeq();
         this.newest = opened.newest();
+        this.purged = opened.purged();
         this.format = opened.format();
     }
 
@@ -125,6 +122,7 @@ public final class AccountIndex implements Closeable {
             throws IOException {
         var commits = new SnapshotDeletionPolicy(new KeepOnlyLastCommitDeletionPolicy());
         var segments = new TieredMergePolicy();
+        segments.setForceMergeDeletesPctAllowed(0);
         segments.setMaxMergedSegmentMB(SEGMENT_MAX.octets() / 1048576.0);
         var config =
                 new IndexWriterConfig()
@@ -166,6 +164,13 @@ public final class AccountIndex implements Closeable {
         if (!entry.equals(newest)) {
             newest = entry;
             uncommitted.incrementAndGet();
+        }
+    }
+
+    /** The same, unless the index knows a later entry. */
+    public synchronized void advanceNewest(EntryId entry) {
+        if (newest.filter(it -> it.seq().isAfter(entry.seq())).isEmpty()) {
+            setNewest(Optional.of(entry));
         }
     }
 
@@ -265,23 +270,37 @@ public final class AccountIndex implements Closeable {
 
     /** Deletes all messages except these. */
     public void retain(Roaring64NavigableMap emails) throws IOException {
-        DirectoryReader reader = refreshed();
-        try {
-            for (LeafReaderContext leaf : reader.leaves()) {
-                NumericDocValues ids = DocValues.getNumeric(leaf.reader(), IndexFields.EMAIL_ID);
-                Bits live = leaf.reader().getLiveDocs();
-                while (ids.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
-                    boolean isLive = live == null || live.get(ids.docID());
-                    if (isLive && !emails.contains(ids.longValue())) {
-                        writer.deleteDocuments(
-                                new Term(IndexFields.ID, IndexFields.id(ids.longValue())));
-                        uncommitted.incrementAndGet();
-                    }
-                }
-            }
-        } finally {
-            readers.release(reader);
-        }
+        delete(
+                emails().stream()
+                        .filter(it -> !emails.contains(it))
+                        .mapToObj(EmailId::new)
+                        .toList());
+    }
+
+    /** All added messages that are not deleted. */
+    public Roaring64NavigableMap emails() throws IOException {
+        return read(IndexReaders::emails);
+    }
+
+    /** Whether segments still have the text of deleted or replaced messages. */
+    public boolean hasDeletions() throws IOException {
+        return read(DirectoryReader::hasDeletions);
+    }
+
+    /**
+     * Begins to rewrite those segments, except the ones that are being merged. Commits first, which
+     * frees the disk of those that are done.
+     */
+    public void mergeDeletions() throws IOException {
+        commit();
+        var _ = writer.forceMergeDeletes(false);
+    }
+
+    /** Records that no segment has text of the mail that the account has lost up to a change. */
+    public synchronized void setPurged(ModSeq lost) throws IOException {
+        commit(); // deletes the old files, which a crash must not leave beside the new stamp
+        purged = lost;
+        commit();
     }
 
     /** Returns a reader of all added messages, which the caller has to release. */
@@ -336,7 +355,7 @@ public final class AccountIndex implements Closeable {
 
     public synchronized void commit() throws IOException {
         uncommitted.set(0);
-        writer.setLiveCommitData(opened.at(format, indexedSeq, newest).toUserData());
+        writer.setLiveCommitData(opened.at(format, indexedSeq, newest, purged).toUserData());
         writer.commit();
         buffered = 0;
     }

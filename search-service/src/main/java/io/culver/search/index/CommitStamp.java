@@ -14,25 +14,33 @@ import java.util.Optional;
  *
  * @param indexedSeq the last change that the index contains, with all before it
  * @param newest the newest log entry whose messages the index may contain; absent if unknown
+ * @param purged the account's last loss of mail whose text the files no longer have
  */
-record CommitStamp(AccountId account, String format, ModSeq indexedSeq, Optional<EntryId> newest) {
+public record CommitStamp(
+        AccountId account,
+        String format,
+        ModSeq indexedSeq,
+        Optional<EntryId> newest,
+        ModSeq purged) {
     private static final String FORMAT = "format";
     private static final String ACCOUNT = "account";
     private static final String INDEXED_SEQ = "indexed_seq";
     private static final String NEWEST_SEQ = "newest_seq";
     private static final String NEWEST_HASH = "newest_hash";
+    private static final String PURGED_SEQ = "purged_seq";
 
     /** The stamp of an empty index. */
     static CommitStamp empty(AccountId account) {
-        return new CommitStamp(account, IndexFields.FORMAT, ModSeq.ZERO, Optional.empty());
+        return new CommitStamp(
+                account, IndexFields.FORMAT, ModSeq.ZERO, Optional.empty(), ModSeq.ZERO);
     }
 
     boolean isEmpty() {
         return indexedSeq.equals(ModSeq.ZERO);
     }
 
-    CommitStamp at(String newFormat, ModSeq seq, Optional<EntryId> newestEntry) {
-        return new CommitStamp(account, newFormat, seq, newestEntry);
+    CommitStamp at(String newFormat, ModSeq seq, Optional<EntryId> newestEntry, ModSeq lost) {
+        return new CommitStamp(account, newFormat, seq, newestEntry, lost);
     }
 
     Iterable<Map.Entry<String, String>> toUserData() {
@@ -40,6 +48,7 @@ record CommitStamp(AccountId account, String format, ModSeq indexedSeq, Optional
         userData.put(FORMAT, format);
         userData.put(ACCOUNT, account.toString());
         userData.put(INDEXED_SEQ, Long.toString(indexedSeq.value()));
+        userData.put(PURGED_SEQ, Long.toString(purged.value()));
         newest.ifPresent(it -> {
             userData.put(NEWEST_SEQ, Long.toString(it.seq().value()));
             userData.put(NEWEST_HASH, it.hash().toString());
@@ -59,7 +68,8 @@ record CommitStamp(AccountId account, String format, ModSeq indexedSeq, Optional
                             account,
                             format(userData),
                             seq(userData, INDEXED_SEQ),
-                            newest(userData)));
+                            newest(userData),
+                            purged(userData)));
         } catch (IllegalArgumentException _) {
             return Optional.empty();
         }
@@ -67,6 +77,11 @@ record CommitStamp(AccountId account, String format, ModSeq indexedSeq, Optional
 
     static String format(Map<String, String> userData) {
         return userData.getOrDefault(FORMAT, "");
+    }
+
+    /** Zero after a commit of version 0.4 or earlier. */
+    static ModSeq purged(Map<String, String> userData) {
+        return userData.containsKey(PURGED_SEQ) ? seq(userData, PURGED_SEQ) : ModSeq.ZERO;
     }
 
     private static Optional<EntryId> newest(Map<String, String> userData) {

@@ -80,6 +80,12 @@ public final class CopiedIndex implements Closeable {
         return IndexReaders.missing(copy, emails);
     }
 
+    /** Whether the files have text of other messages than these, or of deleted ones. */
+    public boolean hasOthersThan(Roaring64NavigableMap emails) throws IOException {
+        return copy.hasDeletions()
+                || !IndexReaders.emails(copy).stream().allMatch(emails::contains);
+    }
+
     /** Adds a message that the files lack. */
     public void add(MailText mail) throws IOException {
         added.addDocument(PreparedMail.of(mail).document());

@@ -6,14 +6,19 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Executor;
+import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.IndexReader;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.QueryTimeout;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.Collector;
 import org.apache.lucene.search.CollectorManager;
+import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.IndexSearcher;
 import org.apache.lucene.search.Query;
+import org.apache.lucene.util.Bits;
+import org.roaringbitmap.longlong.Roaring64NavigableMap;
 
 /** Looks up messages with a reader of an index. */
 final class IndexReaders {
@@ -29,6 +34,21 @@ final class IndexReaders {
             }
         }
         return missing;
+    }
+
+    /** The messages that the reader has, without deleted ones. */
+    static Roaring64NavigableMap emails(IndexReader reader) throws IOException {
+        var emails = new Roaring64NavigableMap();
+        for (LeafReaderContext leaf : reader.leaves()) {
+            NumericDocValues ids = DocValues.getNumeric(leaf.reader(), IndexFields.EMAIL_ID);
+            Bits live = leaf.reader().getLiveDocs();
+            while (ids.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
+                if (live == null || live.get(ids.docID())) {
+                    emails.addLong(ids.longValue());
+                }
+            }
+        }
+        return emails;
     }
 
     /**

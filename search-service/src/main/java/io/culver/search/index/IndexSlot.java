@@ -226,7 +226,8 @@ final class IndexSlot {
             } else if (open != null) {
                 open.close();
             }
-            if (closing != null && isDiscarded) {
+            // Looking for an index creates its directory, whose name is the account's id.
+            if (closing != null && (isDiscarded || closing.files().listAll().length == 0)) {
                 closing.delete();
             } else if (closing != null) {
                 closing.noteUse(lastUsed);

@@ -34,6 +34,11 @@ public final class IndexSnapshot implements Closeable {
         return CommitStamp.format(commit.getUserData());
     }
 
+    /** As in {@link CommitStamp}. */
+    public ModSeq purged() throws IOException {
+        return CommitStamp.purged(commit.getUserData());
+    }
+
     /** The names of the files. */
     public Collection<String> files() throws IOException {
         return commit.getFileNames();

@@ -157,6 +157,16 @@ public final class OpenIndexes implements AutoCloseable {
         }
     }
 
+    /** The last commit of an account's index, without opening it. Absent if this disk has none. */
+    public Optional<CommitStamp> lastCommit(AccountId account) throws IOException {
+        if (!isHere(account)) {
+            return Optional.empty();
+        }
+        try (IndexDirectory directory = IndexDirectory.of(settings.root(), account)) {
+            return Optional.of(directory.lastCommit());
+        }
+    }
+
     /** The number of open indexes. */
     public int count() {
         return locked(slots::size);
@@ -191,7 +201,7 @@ public final class OpenIndexes implements AutoCloseable {
     }
 
     /** Closes and deletes an account's index, but not its copy. False if it is in use. */
-    private boolean evict(AccountId account) {
+    public boolean evict(AccountId account) {
         retireAndClose(slot -> slot.account().equals(account) && slot.isUnused());
         var slot = new IndexSlot(account);
         slot.retire(); // borrowers wait until it is deleted

@@ -22,6 +22,15 @@ public interface AccountFeed {
     /** Returns those of the accounts that exist. */
     Set<AccountId> existing(Set<AccountId> accounts);
 
+    /**
+     * Returns the last loss of each account: a change that is a later one whenever it has lost mail
+     * for good. Zero if it never has, or does not exist.
+     */
+    Map<AccountId, ModSeq> losses(List<AccountId> accounts);
+
+    /** Returns the messages that are in a mailbox, or can be restored. */
+    Roaring64NavigableMap kept(AccountId account);
+
     /** Returns all messages of an account. */
     default Roaring64NavigableMap all(AccountId account) {
         return since(account, ModSeq.ZERO, Optional.empty()).orElseThrow().emails();

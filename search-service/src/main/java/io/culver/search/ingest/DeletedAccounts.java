@@ -85,7 +85,30 @@ public final class DeletedAccounts {
      * @throws MailException UNAVAILABLE if the feed does not respond
      */
     void sweep() throws IOException {
-        Set<AccountId> gone = new HashSet<>(indexes.accounts());
+        deleteAmong(indexes.accounts());
+    }
+
+    /**
+     * Checks one account in the background. After a failure, the regular check deletes its index.
+     */
+    public void checkSoon(AccountId account) {
+        if (indexes.isHere(account)) {
+            Thread.startVirtualThread(() -> tryDeleting(account));
+        }
+    }
+
+    private void tryDeleting(AccountId account) {
+        try {
+            deleteAmong(Set.of(account));
+        } catch (RuntimeException e) {
+            log.atDebug()
+                    .setCause(e)
+                    .log("Search index of a deleted account is left to the next check");
+        }
+    }
+
+    private void deleteAmong(Set<AccountId> accounts) {
+        Set<AccountId> gone = new HashSet<>(accounts);
         if (gone.isEmpty()) {
             return;
         }

@@ -163,6 +163,20 @@ public final class SearchLimits {
     /** Retries in a row, several hours; then the next use of the index begins again. */
     public static final int RENEWAL_RETRIES = 50;
 
+    // Purging: removing the text of swept mail
+
+    /** The interval between checks of all indexes on the disk: several may fail within a day. */
+    public static final Duration PURGE_CHECK = Duration.ofHours(4);
+
+    /** The time after which a check continues if the mailbox service has not answered. */
+    public static final Duration PURGE_RETRY = Duration.ofMinutes(1);
+
+    /** The first wait for the merges of a purge. Each further one is longer by as much. */
+    public static final Duration PURGE_PAUSE = Duration.ofMillis(20);
+
+    /** Waits for the merges of one index, 15 minutes in all. The next check continues. */
+    public static final int PURGE_PAUSES = 300;
+
     // Calls to the mailbox service
 
     /** The deadline of a call. */

@@ -23,12 +23,16 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.roaringbitmap.longlong.LongIterator;
 import org.roaringbitmap.longlong.Roaring64NavigableMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Builds a fresh index of an account beside the existing one, and reports the differences. Verifies
  * one index at a time, because each needs as much disk space and time as a rebuild.
  */
 public final class VerifyIndex implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(VerifyIndex.class);
+
     private final AccountFeed feed;
     private final OpenIndexes indexes;
     private final LogFollower follower;
@@ -96,7 +100,7 @@ public final class VerifyIndex implements AutoCloseable {
                     var freshFollower =
                             new LogFollower(
                                     feed, freshIndexes, lucene, documents, metrics, (_, _) -> {})) {
-                freshIndexes.delete(account); // left by a crash
+
                 await(freshFollower.start(account), freshFollower, out, caller);
                 caller.await(follower.start(account)); // so that both contain the same changes
                 compare(account, freshIndexes, freshFollower.messages(), out);
@@ -104,6 +108,17 @@ public final class VerifyIndex implements AutoCloseable {
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        } finally {
+            deleteLeftovers();
+        }
+    }
+
+    /** Deletes the index that a crash or a failure has left, as nothing would purge it. */
+    public void deleteLeftovers() {
+        try {
+            PrivateFiles.deleteDirectory(scratch);
+        } catch (IOException | UncheckedIOException e) {
+            log.atWarn().setCause(e).log("Index of a verification stays until the next start");
         }
     }
 

@@ -260,7 +260,7 @@ class OpenIndexesTest {
             }
             writer.setLiveCommitData(
                     CommitStamp.empty(account)
-                            .at(IndexFields.FORMAT, SEQ, Optional.empty())
+                            .at(IndexFields.FORMAT, SEQ, Optional.empty(), ModSeq.ZERO)
                             .toUserData());
             writer.commit();
         }

@@ -61,6 +61,28 @@ public final class MemoryFeed implements AccountFeed {
         return new ModSeq(state.head);
     }
 
+    /** Deletes a message for good. */
+    public synchronized ModSeq sweep(AccountId account, long email) {
+        account(account).lost = expunge(account, email);
+        return account(account).lost;
+    }
+
+    @Override
+    public synchronized Map<AccountId, ModSeq> losses(List<AccountId> some) {
+        refuseIfDown();
+        return some.stream()
+                .collect(
+                        Collectors.toMap(
+                                it -> it, it -> accounts.getOrDefault(it, new Account()).lost));
+    }
+
+    @Override
+    public synchronized Roaring64NavigableMap kept(AccountId account) {
+        var kept = new Roaring64NavigableMap();
+        account(account).contents.keySet().forEach(kept::addLong);
+        return kept;
+    }
+
     /** Trims the log, so that only the current messages can be listed. */
     public synchronized void trim(AccountId account) {
         account(account).floor = account(account).head;
@@ -255,6 +277,7 @@ public final class MemoryFeed implements AccountFeed {
         private final TreeMap<Long, EntryHash> hashes = new TreeMap<>();
         private long head;
         private long floor;
+        private ModSeq lost = ModSeq.ZERO;
         private long lastId;
 
         /** Appends an entry, whose hash depends on all entries before it. */

@@ -1,5 +1,6 @@
 package io.culver.node.objects.access;
 
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
@@ -32,6 +33,11 @@ public final class KeyDeleter implements ContentDeleter {
     @Override
     public int delete(AccountId account, List<EmailId> emails) {
         return around(account, emails, () -> rows.delete(account, emails));
+    }
+
+    @Override
+    public int sweep(AccountId account, List<EmailId> emails, AccountState present) {
+        return around(account, emails, () -> rows.sweep(account, emails, present));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.culver.node.objects.read;
 
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.ObjectLimits;
+import io.culver.mailbox.search.IndexFiles;
 import io.culver.mailbox.search.LargeFiles;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
@@ -20,10 +21,14 @@ import io.culver.storage.codec.SealingKey;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Large files of index copies in the first bucket: an object for each piece, in which each chunk is
@@ -127,6 +132,52 @@ final class BucketFiles implements LargeFiles {
         }
         reads.requireOwnBuckets();
         throw new MailException(MailError.NO_SUCH_MESSAGE, "The file no longer exists");
+    }
+
+    @Override
+    public boolean deleteOthers(AccountId account, Supplier<List<BlobId>> named) {
+        return Step.elsewhere(() -> tryDeleting(account, named));
+    }
+
+    private List<ObjectName> dropped(AccountId account, Supplier<List<BlobId>> named) {
+        environment.watch().requireSound();
+        List<ObjectName> objects = new ArrayList<>();
+        environment
+                .buckets()
+                .getFirst()
+                .list(
+                        ObjectName.prefix(account),
+                        it -> ObjectName.parse(it.object()).ifPresent(objects::add));
+        Set<BlobId> kept = Set.copyOf(named.get());
+        objects.removeIf(it ->
+                !IndexFiles.isInBucket(new BlobId(it.id())) || kept.contains(new BlobId(it.id())));
+        if (!objects.isEmpty()) {
+            // The random id of a parcel can look like that of a file.
+            Set<UUID> parcels = new HashSet<>();
+            environment
+                    .records()
+                    .forEachLabel(
+                            account,
+                            0,
+                            (_, label) ->
+                                    label.get().parcels().forEach(it -> parcels.add(it.id())));
+            objects.removeIf(it -> parcels.contains(it.id()));
+        }
+        return objects;
+    }
+
+    private boolean tryDeleting(AccountId account, Supplier<List<BlobId>> named) {
+        try {
+            List<ObjectName> objects = dropped(account, named);
+            if (!objects.isEmpty()) {
+                environment.watch().check(); // another store may have adopted the bucket
+            }
+            objects.forEach(it -> environment.buckets().getFirst().delete(it.toString()));
+            return true;
+        } catch (BucketException e) {
+            environment.watch().failed(e);
+            return false;
+        }
     }
 
     private static Extent piece(AccountId account, BlobId blob, DataSize size, long at) {

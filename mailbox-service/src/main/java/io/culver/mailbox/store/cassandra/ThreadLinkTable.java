@@ -21,6 +21,10 @@ final class ThreadLinkTable implements ThreadLinks {
             """
             INSERT INTO thread_link (account_id, slot, message, thread) VALUES (:account, :slot, :message, :thread)
             """;
+    private static final String DELETE_SLOTS =
+            """
+            DELETE FROM thread_link WHERE account_id = :account AND slot IN :slots
+            """;
     private static final String DELETE =
             """
             DELETE FROM thread_link WHERE account_id = :account
@@ -33,12 +37,14 @@ final class ThreadLinkTable implements ThreadLinks {
     private final PreparedStatement select;
     private final PreparedStatement insert;
     private final PreparedStatement delete;
+    private final PreparedStatement deleteSlots;
 
     ThreadLinkTable(CqlClient client) {
         this.client = client;
         select = client.prepare(SELECT);
         insert = client.prepare(INSERT);
         delete = client.prepare(DELETE);
+        deleteSlots = client.prepare(DELETE_SLOTS);
     }
 
     @Override
@@ -68,6 +74,11 @@ final class ThreadLinkTable implements ThreadLinks {
                                                 .setLong("message", it.getValue().message())
                                                 .setLong("thread", it.getValue().thread().value()))
                                 .toList()));
+    }
+
+    @Override
+    public void delete(AccountId account, Set<Integer> slots) {
+        client.row(of(deleteSlots, account).setList("slots", List.copyOf(slots), Integer.class));
     }
 
     @Override

@@ -41,17 +41,22 @@ record EmbeddedThreadLinks(Database database) implements ThreadLinks {
     }
 
     @Override
+    public void delete(AccountId account, Set<Integer> slots) {
+        deleteRows(slots.stream().map(it -> key(account, it)).toList());
+    }
+
+    @Override
     public void deleteAll(AccountId account) {
         byte[] end = SmallTable.THREAD_LINK.end(account.value());
-        delete(database.unwrittenKeys(ColumnFamily.DEFAULT, key(account, 0), end));
+        deleteRows(database.unwrittenKeys(ColumnFamily.DEFAULT, key(account, 0), end));
         List<byte[]> keys = List.of(key(account, 0));
         do {
             keys = database.scan(ColumnFamily.DEFAULT, keys.getLast(), end, PAGE, (key, _) -> key);
-            delete(keys);
+            deleteRows(keys);
         } while (keys.size() == PAGE);
     }
 
-    private void delete(List<byte[]> keys) {
+    private void deleteRows(List<byte[]> keys) {
         if (!keys.isEmpty()) {
             database.writeUnsynced(
                     batch -> keys.forEach(it -> batch.delete(ColumnFamily.DEFAULT, it)));

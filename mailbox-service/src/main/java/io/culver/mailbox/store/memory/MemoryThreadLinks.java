@@ -4,6 +4,7 @@ import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -22,6 +23,11 @@ final class MemoryThreadLinks implements ThreadLinks {
     @Override
     public void put(AccountId account, Map<Integer, ThreadLinks.Link> links) {
         accounts.computeIfAbsent(account, _ -> new ConcurrentHashMap<>()).putAll(links);
+    }
+
+    @Override
+    public void delete(AccountId account, Set<Integer> slots) {
+        Optional.ofNullable(accounts.get(account)).ifPresent(it -> it.keySet().removeAll(slots));
     }
 
     @Override

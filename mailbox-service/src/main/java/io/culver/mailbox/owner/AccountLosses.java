@@ -1,0 +1,100 @@
+package io.culver.mailbox.owner;
+
+import io.culver.mailbox.codec.CheckpointRoot;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.domain.NewContents;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.Life;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.ModSeq;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
+
+/**
+ * Finds out whether accounts have lost mail for good, and which mail they still have, so that
+ * search indexes can follow. Loads no account. Thread-safe. ADR 0084
+ *
+ * <p>An account's <i>last loss</i> is the number of a change. It grows when a sweep has deleted
+ * mail, and when a new life begins, which may lack mail of the one before. It is zero before the
+ * first.
+ */
+public final class AccountLosses {
+    private static final int READS_AT_ONCE = 16;
+
+    private final OwnerEnvironment environment;
+    private final DamagedAccounts damaged;
+
+    AccountLosses(OwnerEnvironment environment, DamagedAccounts damaged) {
+        this.environment = environment;
+        this.damaged = damaged;
+    }
+
+    /** The last loss of each account, in the same order. */
+    public List<ModSeq> last(List<AccountId> accounts) {
+        return accounts.stream()
+                .gather(Gatherers.windowFixed(READS_AT_ONCE))
+                .flatMap(some -> Parallel.map(environment.executor(), some, this::last).stream())
+                .toList();
+    }
+
+    /** The last loss, by two reads. Zero also if the account is deleted, or cannot be read now. */
+    public ModSeq last(AccountId account) {
+        try {
+            return environment
+                    .log()
+                    .head(account)
+                    .filter(it -> !it.isClosed())
+                    .flatMap(Head::checkpoint)
+                    .map(new CheckpointReader(account, environment)::root)
+                    .map(AccountLosses::last)
+                    .orElse(ModSeq.ZERO);
+        } catch (MailException failure) {
+            if (failure.error() != MailError.CORRUPTION) {
+                throw failure;
+            }
+            return ModSeq.ZERO; // damaged, which sweeping reports, or just replaced
+        }
+    }
+
+    static ModSeq last(CheckpointRoot root) {
+        ModSeq lost = root.retained().lost();
+        List<Life> lives = root.counters().lives().later();
+        return lives.isEmpty() || lost.isAfter(lives.getLast().first())
+                ? lost
+                : lives.getLast().first();
+    }
+
+    /**
+     * The contents that are not swept: those in mailboxes, and those that can be restored. Replays
+     * the retained past. Can fail with {@code NO_SUCH_ACCOUNT}.
+     */
+    public NewContents kept(AccountId account) {
+        Head head = damaged.requireHead(account);
+        var kept = new KeptContents();
+        var past = new PastReader(account, environment, head);
+        AccountState now = damaged.watch(account, head, () -> past.replay(Optional.empty(), kept));
+        kept.emails.or(NewContents.of(now));
+        return new NewContents(true, kept.emails, head.seq(), head.hash());
+    }
+
+    /** A replay visits only the entries that are not swept. */
+    private static final class KeptContents implements PastVisitor {
+        private final Roaring64Bitmap emails = new Roaring64Bitmap();
+        private boolean hasBegun;
+
+        @Override
+        public boolean visit(AccountState before, ModSeq seq, Entry entry) {
+            if (!hasBegun) {
+                hasBegun = true;
+                emails.or(NewContents.of(before));
+            }
+            entry.change().contents().forEach(it -> emails.addLong(it.email().value()));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.culver.mailbox.search;
+
+import io.culver.mailbox.domain.StoredIndex;
+import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Ensures that the copy of an index does not keep the text of swept mail. The account's search node
+ * is asked to replace the copy; if it does not in time, the copy is deleted. The manifest records
+ * the progress, so any node continues in the next round of sweeping. Thread-safe. ADR 0084
+ */
+public record CopyPurges(
+        IndexCopies copies, Optional<LargeFiles> bucket, TextSearch search, Clock clock) {
+    /**
+     * Takes the steps that are due for an account. If there are none, this costs one read.
+     *
+     * @param lost the account's last loss
+     * @param isNew whether the search node cannot know of that loss yet
+     */
+    public void advance(AccountId account, ModSeq lost, boolean isNew) {
+        Optional<IndexCopies.Stored> stored = copies.read(account);
+        Optional<StoredIndex> next = stored.flatMap(it -> next(it.index(), lost));
+        if (next.isPresent()) {
+            var _ =
+                    copies.swap(
+                            account,
+                            stored.map(IndexCopies.Stored::version),
+                            stored.orElseThrow().index(),
+                            next.get());
+            stored = copies.read(account);
+        }
+        StoredIndex index = stored.map(IndexCopies.Stored::index).orElse(StoredIndex.EMPTY);
+        clear(account, stored.map(IndexCopies.Stored::version), index, lost);
+        // Last, as a change of the manifest would make the search node's upload fail.
+        if (isNew || index.needsPurge(lost)) {
+            search.purge(account);
+        }
+    }
+
+    /** Deletes the files that manifests have dropped, once after each loss. */
+    private void clear(AccountId account, Optional<UUID> version, StoredIndex index, ModSeq lost) {
+        // A copy that waits for its purge must not delay the files from before its last one.
+        ModSeq clearable = index.needsPurge(lost) ? index.copy().orElseThrow().purged() : lost;
+        if (!clearable.isAfter(index.cleared()) || (version.isEmpty() && bucket.isEmpty())) {
+            return;
+        }
+        if (bucket.isEmpty() || bucket.get().deleteOthers(account, () -> copies.blobs(account))) {
+            var _ = copies.swap(account, version, index, index.clearedUpTo(clearable));
+        }
+    }
+
+    /** The manifest without what is overdue. Absent if it stays as it is. */
+    private Optional<StoredIndex> next(StoredIndex index, ModSeq lost) {
+        Instant now = clock.instant();
+        Instant expiry = now.minus(MailboxLimits.INDEX_UPLOAD);
+        if (index.needsPurge(lost)) {
+            if (index.due().isEmpty()) {
+                return Optional.of(index.dueSince(now).planning(List.of(), now, expiry));
+            }
+            if (!index.due().get().plus(RetentionLimits.COPY_PURGE).isAfter(now)) {
+                return Optional.of(index.dropping(expiry));
+            }
+        }
+        return index.hasPlannedBefore(expiry)
+                ? Optional.of(index.planning(List.of(), now, expiry))
+                : Optional.empty();
+    }
+}

@@ -1,0 +1,142 @@
+package io.culver.search.purge;
+
+import io.culver.model.AccountId;
+import io.culver.model.ModSeq;
+import io.culver.search.index.Cancellation;
+import io.culver.search.limits.SearchLimits;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Purges the indexes of accounts that have lost mail, one at a time. Checks all indexes on the disk
+ * after a start and then regularly, so it does not matter whether this node ran at the time of a
+ * loss, or still serves the account. Thread-safe.
+ */
+public final class Purges implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Purges.class);
+
+    private final IndexPurge local;
+    private final Optional<CopyPurge> withCopy;
+    private final Set<AccountId> requested = ConcurrentHashMap.newKeySet();
+    private final Cancellation stop = new Cancellation();
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("purge").factory());
+    private final Counter checks;
+    private final Counter failures;
+
+    /**
+     * Checks nothing yet.
+     *
+     * @param withCopy absent if this node keeps no copies
+     */
+    public Purges(IndexPurge local, Optional<CopyPurge> withCopy, MeterRegistry meters) {
+        this.local = local;
+        this.withCopy = withCopy;
+        checks = meters.counter("search_purge_checks_total");
+        failures = meters.counter("search_purge_failures_total");
+    }
+
+    /** Begins the checks in the background. */
+    public void start() {
+        schedule(Duration.ZERO, this::checkAll);
+    }
+
+    /** Purges an account that is routed to this node in the background, unless too many wait. */
+    public void request(AccountId account) {
+        if (requested.size() < SearchLimits.DUE_ACCOUNTS && requested.add(account)) {
+            schedule(Duration.ZERO, () -> checkRequested(account));
+        }
+    }
+
+    private void checkRequested(AccountId account) {
+        requested.remove(account);
+        var _ = tryChecking(List.of(account), true); // the next round of sweeping asks again
+    }
+
+    private void checkAll() {
+        try {
+            check(List.copyOf(local.indexes().accounts()));
+        } catch (IOException e) {
+            failures.increment();
+            log.atWarn()
+                    .setCause(e)
+                    .log("Search indexes could not be listed for purging; this is retried");
+            schedule(SearchLimits.PURGE_RETRY, this::checkAll);
+        }
+    }
+
+    /** Each batch is a task of its own, so that requests do not wait for all accounts. */
+    private void check(List<AccountId> rest) {
+        int count = Math.min(rest.size(), SearchLimits.ACCOUNTS_PER_CALL);
+        if (count == 0) {
+            checks.increment();
+            schedule(SearchLimits.PURGE_CHECK, this::checkAll);
+        } else if (tryChecking(rest.subList(0, count), false)) {
+            schedule(Duration.ZERO, () -> check(rest.subList(count, rest.size())));
+        } else {
+            schedule(SearchLimits.PURGE_RETRY, () -> check(rest));
+        }
+    }
+
+    /** False if the mailbox node is away, or of an earlier version. */
+    private boolean tryChecking(List<AccountId> accounts, boolean isOwn) {
+        try {
+            local.feed().losses(accounts).forEach((account, lost) -> purge(account, lost, isOwn));
+            return true;
+        } catch (RuntimeException e) {
+            failures.increment();
+            log.atDebug().setCause(e).log("Losses of accounts could not be read; this is retried");
+            return false;
+        }
+    }
+
+    private void purge(AccountId account, ModSeq lost, boolean isOwn) {
+        try {
+            if (stop.shouldExit() || (!isOwn && !local.isDue(account, lost))) {
+                return;
+            }
+            if (withCopy.isPresent()) {
+                withCopy.get().run(account, lost, isOwn, stop);
+            } else {
+                local.run(account, lost, stop);
+            }
+        } catch (IOException | RuntimeException | Error e) { // such as of a truncated mapped file
+            if (!stop.shouldExit()) {
+                failures.increment();
+                log.atWarn()
+                        .addKeyValue("account", account)
+                        .setCause(e)
+                        .log(
+                                "Search index may still have text of swept mail; the next check retries");
+            }
+        }
+    }
+
+    private void schedule(Duration delay, Runnable work) {
+        try {
+            var _ = thread.schedule(work, delay.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException _) {
+            // The service is stopping.
+        }
+    }
+
+    @Override
+    public void close() {
+        stop.cancel();
+        thread.shutdownNow();
+        thread.close();
+    }
+}
