@@ -19,6 +19,7 @@ import io.culver.testkit.Eventually;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.ReservedPort;
+import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -142,6 +143,10 @@ final class Site implements AutoCloseable {
         copy(data.resolve("store"), to);
         server = start();
         return to;
+    }
+
+    MeterRegistry meters() {
+        return server.meters();
     }
 
     Path data() {
