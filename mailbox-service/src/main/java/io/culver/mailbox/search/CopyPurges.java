@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.StoredIndex;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.model.AccountId;
+import io.culver.model.BlobId;
 import io.culver.model.ModSeq;
 import java.time.Clock;
 import java.time.Instant;
@@ -51,9 +52,19 @@ public record CopyPurges(
         if (!clearable.isAfter(index.cleared()) || (version.isEmpty() && bucket.isEmpty())) {
             return;
         }
-        if (bucket.isEmpty() || bucket.get().deleteOthers(account, () -> copies.blobs(account))) {
+        if (bucket.isEmpty() || bucket.get().deleteOthers(account, () -> needed(account))) {
             var _ = copies.swap(account, version, index, index.clearedUpTo(clearable));
         }
+    }
+
+    /** The blobs of the copy, and of uploads. */
+    private List<BlobId> needed(AccountId account) {
+        StoredIndex index =
+                copies.read(account).map(IndexCopies.Stored::index).orElse(StoredIndex.EMPTY);
+        return index.blobs().stream()
+                .filter(it -> !index.doomed().contains(it))
+                .map(StoredIndex.Blob::id)
+                .toList();
     }
 
     /** The manifest without what is overdue. Absent if it stays as it is. */

@@ -31,7 +31,7 @@ public interface LargeFiles {
     /**
      * Deletes the account's files that its manifest has dropped.
      *
-     * @param named the blobs of the manifest; read after the files are listed, so that new ones
+     * @param named the blobs that are needed; read after the files are listed, so that new ones
      *     stay
      * @return false if the bucket cannot be used, which raises its alarm
      */

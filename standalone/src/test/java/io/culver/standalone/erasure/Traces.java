@@ -229,9 +229,10 @@ public final class Traces {
         String text = text(octets);
         String lower = lower(text);
         String joined = lower.replace("\r\n", ""); // the lines of Base64
+        List<String> texts =
+                joined.length() == lower.length() ? List.of(lower) : List.of(lower, joined);
         for (var marker : markers.entrySet()) {
-            if (marker.getValue().stream()
-                    .anyMatch(it -> lower.contains(it) || joined.contains(it))) {
+            if (texts.stream().anyMatch(it -> marker.getValue().stream().anyMatch(it::contains))) {
                 places.computeIfAbsent(marker.getKey(), _ -> new TreeSet<>()).add(place);
             }
         }
