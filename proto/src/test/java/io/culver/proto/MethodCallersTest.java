@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class MethodCallersTest {
-    /** A new method is closed to other processes until somebody decides who may call it. */
+    /** Somebody must decide who may call a new method, and whether a standby serves it. */
     @Test
     void listsAllMethods() {
         Set<String> all =

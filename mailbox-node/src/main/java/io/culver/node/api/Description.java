@@ -28,6 +28,11 @@ public @interface Description {
     boolean reads() default false;
 
     /**
+     * Whether a site that is not the primary runs it, too. Each site runs what only {@link #reads}.
+     */
+    boolean atStandby() default false;
+
+    /**
      * Whether users may call it without the right, if its argument {@code account} is their own.
      * Without that argument, it must also be one that {@link #limitsItself}.
      */

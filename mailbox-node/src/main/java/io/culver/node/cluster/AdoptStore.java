@@ -11,6 +11,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "cluster adopt",
         right = Right.SYSTEM,
+        atStandby = true,
         text = {
             "Declares a restored backup the original: receivers, spam filter and waiting tasks continue.",
             "Stop the former installation first. Unlike 'account resync --all', this changes no account."

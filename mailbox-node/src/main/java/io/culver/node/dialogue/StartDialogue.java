@@ -20,6 +20,7 @@ import java.util.Optional;
 @Description(
         name = "dialogue start",
         right = Right.SYSTEM,
+        atStandby = true,
         text = {
             "Makes all front ends log what the clients of an account, or at an address, send and get.",
             "Covers IMAP, LMTP and ManageSieve. Passwords and tokens are never logged."

@@ -14,7 +14,11 @@ import io.culver.proto.dialogue.DialogueTarget;
 import java.util.Optional;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
-@Description(name = "dialogue stop", right = Right.SYSTEM, text = "Ends the logging of a dialogue.")
+@Description(
+        name = "dialogue stop",
+        right = Right.SYSTEM,
+        atStandby = true,
+        text = "Ends the logging of a dialogue.")
 public record StopDialogue(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
         @Argument(

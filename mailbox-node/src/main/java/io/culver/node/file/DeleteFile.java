@@ -15,6 +15,7 @@ import io.culver.node.api.StoredFiles;
         name = "file delete",
         right = Right.TOKEN,
         limitsItself = true,
+        atStandby = true,
         text = "Deletes a file that was uploaded or exported over HTTP, before it expires.")
 public record DeleteFile(@Argument(label = "KEY", text = "The file's key.") String file)
         implements Operation<FileTopic, Operation.Done> {

@@ -12,6 +12,7 @@ import io.culver.node.api.Right;
         name = "file clear",
         right = Right.TOKEN,
         limitsItself = true,
+        atStandby = true,
         text = "Deletes all files of the caller, also those that tasks still need.")
 public record DeleteOwnFiles() implements Operation<FileTopic, DeleteOwnFiles.Deleted> {
     /** The number of deleted files. */

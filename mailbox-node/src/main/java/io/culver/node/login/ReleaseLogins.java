@@ -12,6 +12,7 @@ import io.culver.node.api.Right;
 @Description(
         name = "limit release",
         right = Right.SESSIONS,
+        atStandby = true,
         text = "Forgets wrong passwords, so that the next login attempt need not wait.")
 public record ReleaseLogins(
         @Argument(label = "USER|ADDRESS", text = "A login name, or a client's address.")

@@ -14,6 +14,7 @@ import io.culver.node.api.Right;
         name = "objects adopt",
         right = Right.SYSTEM,
         takesLong = true,
+        atStandby = true,
         text = {
             "Takes over buckets that another copy of this store has used, or that are empty.",
             "For a restored backup. Stop the other copy first: objects that only it knows will be deleted."

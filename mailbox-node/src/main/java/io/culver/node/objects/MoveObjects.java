@@ -21,6 +21,7 @@ import java.util.function.Consumer;
         right = Right.SYSTEM,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Moves all mail that is older than culver.objects.after to the bucket now, and waits until nothing is left.",
             "That takes at least culver.objects.settle. If you interrupt it, the nodes finish what it has begun."

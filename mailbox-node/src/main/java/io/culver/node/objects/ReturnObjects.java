@@ -18,6 +18,7 @@ import java.util.function.Consumer;
         right = Right.SYSTEM,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Brings all mail back from the bucket into the store, which needs room for it.",
             "Afterwards no bucket is needed, and earlier versions start again. Nothing moves until 'culver objects move'."

@@ -18,6 +18,7 @@ import io.culver.node.api.WrongUsage;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = {
             "Adds a standby, and prints its invitation. Whoever has that can read all mail.",
             "For the same name again, it revokes the earlier invitation and its standby. Version 0.3 refuses the store afterwards."

@@ -22,6 +22,7 @@ import java.util.List;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = {
             "Stops this primary from serving, for a planned switch.",
             "Sessions end, and MTAs keep their mail. Then run 'site promote' at the standby."

@@ -16,6 +16,7 @@ import io.culver.node.api.Right;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = {
             "Deletes for good what this site keeps of a deleted account.",
             "A standby keeps it for its history, also after 'account delete --now' at the primary."

@@ -25,6 +25,7 @@ import java.nio.charset.StandardCharsets;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = {
             "Makes this site a standby: it copies everything, and then follows.",
             "Its store must be empty, or that of the former primary. Run it again if the address changes."

@@ -14,6 +14,7 @@ import io.culver.node.api.Right;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = "Stops this standby from fetching. Nothing of its history expires meanwhile.")
 public record PauseSite() implements Operation<SiteTopic, Operation.Done> {
 

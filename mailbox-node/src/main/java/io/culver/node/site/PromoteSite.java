@@ -17,6 +17,7 @@ import io.culver.node.site.standby.StandbyCommands;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = {
             "Makes this standby the primary. After 'site demote' at the other site, nothing is lost.",
             "With --force, the latest changes may be missing, and you must keep users and MTAs from the other site."

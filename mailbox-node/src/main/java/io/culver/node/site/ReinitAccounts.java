@@ -35,6 +35,7 @@ import java.util.function.Consumer;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Gives up the standby's copy of accounts with their history, and copies them anew.",
             "That copy may have mail that the primary lacks, so keep it."

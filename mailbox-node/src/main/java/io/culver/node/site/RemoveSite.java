@@ -15,6 +15,7 @@ import io.culver.node.api.Right;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = "Removes the standby: it can fetch nothing more, and keeps what it has.")
 public record RemoveSite(@Argument(label = "NAME", text = "The standby's name.") String name)
         implements Operation<SiteTopic, Operation.Done> {

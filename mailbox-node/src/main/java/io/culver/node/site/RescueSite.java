@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
         needs = Release.V0_4,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Fetches the mail that only the former primary has, after a forced promotion.",
             "It lists other changes that were lost, such as new passwords. The former primary stops serving."

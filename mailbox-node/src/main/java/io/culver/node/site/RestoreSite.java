@@ -27,6 +27,7 @@ import java.util.function.Consumer;
         needs = Release.V0_4,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Brings back what all accounts have lost since a time, as after an attack.",
             "It undeletes the accounts that were deleted since, and then does 'account restore' for each account."

@@ -14,6 +14,7 @@ import io.culver.node.api.Right;
         right = Right.SYSTEM,
         needs = Release.V0_4,
         takesLong = true,
+        atStandby = true,
         text = "Lets a paused standby fetch again.")
 public record ResumeSite() implements Operation<SiteTopic, Operation.Done> {
 

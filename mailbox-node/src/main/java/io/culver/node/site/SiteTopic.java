@@ -40,7 +40,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** This site and the other one. */
@@ -61,11 +60,6 @@ public final class SiteTopic implements Topic {
                             RestoreSite.class,
                             EraseAccount.class),
                     Map.of("site", "Sets up a standby, and switches between the two sites."));
-
-    /** What a site that is not the primary does, besides what only reads. */
-    private static final Pattern LOCAL =
-            Pattern.compile(
-                    "(site|objects|search|dialogue|task|file|cluster|limit) .*|export|account (pack|verify)");
 
     /** What the commands need of other topics. */
     public record Neighbours(
@@ -137,9 +131,7 @@ public final class SiteTopic implements Topic {
     /** Refuses an operation that only a primary runs. */
     public void check(OperationType type) {
         Site site = node.here().site().known();
-        if (!site.serves()
-                && !type.description().reads()
-                && !LOCAL.matcher(type.name()).matches()) {
+        if (!site.serves() && !type.description().reads() && !type.description().atStandby()) {
             var _ = site.require("run '" + type.name() + "' at the primary");
         }
     }

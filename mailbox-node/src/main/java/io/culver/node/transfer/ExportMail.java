@@ -43,6 +43,7 @@ import org.apache.commons.io.output.CloseShieldOutputStream;
         name = "export",
         right = Right.CONTENT,
         task = true,
+        atStandby = true,
         text = "Writes an account's mail to a zip file, from which import restores it exactly.")
 public record ExportMail(
         @Argument(option = "--account", text = "The account.") LoginName account,

@@ -27,6 +27,7 @@ import java.util.function.Consumer;
         name = "account pack",
         right = Right.SYSTEM,
         task = true,
+        atStandby = true,
         text = {
             "Writes an account with its mail, history and settings to a file, from which unpack restores it.",
             "Users can go on working. The file has their mail and passwords."

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = "Deletes indexes and their copies, and indexes the mail again.")
 public record RebuildIndexes(
         @Argument(label = "NAME", text = ChosenAccounts.NAME) Optional<LoginName> account,

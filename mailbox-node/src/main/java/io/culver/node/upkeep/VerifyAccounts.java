@@ -20,6 +20,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Checks the stored data of accounts against their logs.",
             "Repairs nothing. Prints a line for each difference; the exit code is 1 if there are any."

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
         right = Right.SYSTEM,
         task = true,
         reportsProgress = true,
+        atStandby = true,
         text = {
             "Indexes the mail a second time and compares. Changes nothing.",
             "Prints a line for each difference; the exit code is 1 if there are any."

@@ -14,7 +14,7 @@ class RoleCheckTest {
     void onlyTheseServicesAnswerInEveryRole() {
         Set<String> open =
                 MethodCallers.listed().stream()
-                        .filter(RoleCheck.ONLY_AT_PRIMARY.asMatchPredicate().negate())
+                        .filter(it -> !MethodCallers.needsPrimary(it))
                         .map(it -> it.replaceAll(".*\\.|/.*", ""))
                         .filter(it -> !it.endsWith("Administration"))
                         .collect(Collectors.toCollection(TreeSet::new));
