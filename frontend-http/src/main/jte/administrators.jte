@@ -26,6 +26,8 @@
                             @for(var right : it.chosenRights())<span>${t.text("right", right)}</span>@endfor
                             @if(!it.networks().isEmpty())<span>${t.say("app-passwords.networks", it.networks())}</span>@endif
                             @if(it.expires().isPresent())<span>${t.say("page.until", it.expires().get())}</span>@endif
+                            @if(it.maker().isPresent())<span>${t.say("administrators.maker", it.maker().get())}</span>@endif
+                            @if(it.ended())<span>${t.text("administrators.ended")}</span>@endif
                         </div>
                     </div>
                     @if(v.administers(RemoveAdministrator.class))

@@ -63,11 +63,16 @@
                     `)
                     @if(filters.relay())
                         @template.part.input(v, name = "forward", label = "filters.forward", type = "email")
-                        @template.part.proof(v, "proof.forward", false)
+                        @if(!v.isByLink())
+                            @template.part.proof(v, "proof.forward", false)
+                        @endif
                     @endif
                     @template.part.check(v, "markRead", "filters.mark-read")
                     @template.part.check(v, "flag", "filters.flag")
                     @template.part.check(v, "discard", "filters.discard")
+                    @if(v.isByLink())
+                        @template.part.proof(v)
+                    @endif
                 </div>
                 <button class="btn btn-primary">${t.text("page.add")}</button>
             </form>

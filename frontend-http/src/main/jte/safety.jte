@@ -78,6 +78,8 @@
                     <div>${consent.until().map(it -> t.say("consent.given", it)).orElse(t.say("consent.not-given"))}</div>
                     @if(v.isOwn() && consent.until().isPresent())
                         @template.part.button(v, v.action("/safety/withdraw"), "consent.withdraw")
+                    @elseif(v.isByLink())
+                        <div class="details">${t.text("consent.not-by-link")}</div>
                     @elseif(v.isOwn())
                         @template.part.button(v, action = v.action("/safety/allow"), label = "consent.give", kind = "outline-primary")
                     @endif

@@ -9,7 +9,7 @@
 <%-- What gives lasting access asks its user for the password again. --%>
 @if(v.isOwn() && v.proof() == Caller.Proof.NEW_LOGIN)
     <p class="alert alert-info">
-        ${v.words().text(v.look().singleSignOn() ? "proof.anew" : "proof.new-link")}
+        ${v.words().text(v.look().singleSignOn() ? "proof.anew" : "proof.own-login")}
         @if(v.look().singleSignOn())
             !{var page = v.request().path().replaceFirst("(?<=.)/.*", "");}
             <a class="alert-link" href="${Link.to("/login/sso", "anew", "yes", "next", page)}">${v.words().text("proof.log-in")}</a>

@@ -202,7 +202,7 @@ public final class MailboxNode implements AutoCloseable {
                         settings.console());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
-        domains = DomainTopic.of(core, access, events.receivers(), files.files());
+        domains = DomainTopic.of(core, access, files.files());
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
         listing = ListingTopic.of(core, access, walks.accounts().jobs());

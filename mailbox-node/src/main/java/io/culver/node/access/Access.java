@@ -71,6 +71,12 @@ public final class Access {
             return;
         }
         requireAnyUse(description, caller);
+        if (caller.isByLink()
+                && description.users()
+                && !description.reads()
+                && !description.byLink()) {
+            throw denied("a login link does not allow this: log in yourself");
+        }
         List<Object> arguments = new ArrayList<>();
         collect(operation, arguments);
         if (!isOwnBusiness(operation, caller)) {
@@ -165,9 +171,9 @@ public final class Access {
     private boolean requireInScope(Object argument, Description description, Caller caller) {
 
         switch (argument) {
-            case LoginName name -> requireAccount(caller, name, !description.reads());
+            case LoginName name -> requireAccount(caller, name, description);
             case AccountOrSession either ->
-                    requireAccount(caller, accountBehind(either, caller), !description.reads());
+                    requireAccount(caller, accountBehind(either, caller), description);
             case GroupName group when !has(caller, group.identifier()) ->
                     throw new MailException(
                             MailError.NO_SUCH_ACCOUNT, "no such group in your domains: " + group);
@@ -216,29 +222,61 @@ public final class Access {
      *     give its rights to the caller
      */
     public void requireAccount(Caller caller, LoginName name, boolean isChange) {
+        visible(caller, name).filter(_ -> isChange).ifPresent(it -> requireUnprotected(caller, it));
+    }
+
+    private void requireAccount(Caller caller, LoginName name, Description description) {
+        visible(caller, name)
+                .filter(_ -> !description.reads())
+                .ifPresent(it -> requireUnprotected(caller, it, description.givesNoAccess()));
+    }
+
+    /**
+     * Fails for a name of another domain. Returns its account, unless the caller may change any.
+     */
+    private Optional<AccountId> visible(Caller caller, LoginName name) {
         if (caller.rights().contains(Right.SYSTEM)) {
-            return;
+            return Optional.empty();
         }
         Optional<DirectoryEntry> entry =
                 has(caller, name) ? directory.find(name) : Optional.empty();
         if (!has(caller, name) || entry.filter(it -> !has(caller, it.login())).isPresent()) {
             throw unknown(name);
         }
-        if (isChange) {
-            entry.ifPresent(it -> requireUnprotected(caller, it.account()));
-        }
+        return entry.map(DirectoryEntry::account);
     }
 
     /** Fails if the account has rights over others, and the caller may not change it. */
     public void requireUnprotected(Caller caller, AccountId account) {
+        requireUnprotected(caller, account, false);
+    }
+
+    private void requireUnprotected(Caller caller, AccountId account, boolean givesNoAccess) {
         if (caller.rights().contains(Right.SYSTEM) || caller.owns(account)) {
             return;
         }
-        if (administrators.of(account).isPresent()) {
-            throw denied("changing an administrator's account needs the right system");
-        }
+        administrators.of(account).ifPresent(it -> requireOwnSupport(caller, it, givesNoAccess));
         if (actingUsers.contains(account)) {
             throw denied("changing an account that acts for others needs the right system");
+        }
+    }
+
+    /**
+     * By the password of support that another has appointed, the caller could outlast their own
+     * rights.
+     */
+    private void requireOwnSupport(Caller caller, Administrator other, boolean givesNoAccess) {
+        if (!other.isAppointment()
+                || !caller.rights().contains(Right.ACCOUNTS)
+                || !caller.has(other.domains().getFirst())) {
+            throw denied("changing an administrator's account needs the right system");
+        }
+        boolean endsWithCaller =
+                administrators.chainOf(other).members().stream()
+                        .anyMatch(it -> Callers.isOf(it, caller.key()));
+        if (!givesNoAccess && !endsWithCaller) {
+            throw denied(
+                    "somebody else has appointed this user as support: first dismiss them by support remove");
         }
     }
 

@@ -25,5 +25,10 @@ public final class AccessLimits {
     /** Of one administrator, whose row each call reads. */
     static final int DOMAINS = 500;
 
+    /**
+     * An administrator, their maker, that one's maker, and so on. Each call reads all their rows.
+     */
+    static final int CHAIN = 8;
+
     private AccessLimits() {}
 }

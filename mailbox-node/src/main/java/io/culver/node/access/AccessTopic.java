@@ -3,10 +3,12 @@ package io.culver.node.access;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.AccessChange;
+import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountStore;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
+import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -26,6 +28,8 @@ public record AccessTopic(
         Access access,
         Callers callers,
         Administrators administrators,
+        Appointments appointments,
+        Dismissals dismissals,
         ConsoleLogins logins,
         PasswordCheck passwordCheck,
         AccessTrail trail,
@@ -78,38 +82,70 @@ public record AccessTopic(
         var logins = new ConsoleLogins(store.registry(), store.grants(), clock, random);
 
         var links = new LoginLinks(store.registry(), clock, random);
-        accounts.accounts()
-                .onAccessChange((account, change) -> {
-                    if (change == AccessChange.DELETED) {
-                        logins.forget(account);
-                        links.forget(account);
-                    }
-                });
-
-        return new AccessTopic(
-                new Access(
+        var callers =
+                new Callers(
+                        administrators,
+                        logins,
                         store.directory(),
                         accounts.forms(),
+                        config.needsSecondFactor());
+        var dismissals = new Dismissals(administrators, logins, events);
+        var appointments = new Appointments(administrators, dismissals, accounts.forms());
+        events.receiverOwners().askAt(new OwnerRights(administrators, callers));
+        accounts.domains().watch(appointments);
+
+        var topic =
+                new AccessTopic(
+                        new Access(
+                                store.directory(),
+                                accounts.forms(),
+                                administrators,
+                                accounts.actingUsers(),
+                                core.watches().sessions(),
+                                consents),
+                        callers,
                         administrators,
-                        accounts.actingUsers(),
-                        core.watches().sessions(),
-                        consents),
-                new Callers(administrators, logins, store.directory(), config.needsSecondFactor()),
-                administrators,
-                logins,
-                new PasswordCheck(
-                        accounts.throttle(),
-                        limits,
-                        accounts.authenticator(),
-                        accounts.loginHistory()),
-                trail,
-                links,
-                accounts.secondFactors(),
-                accounts.authenticator().codeFlow(),
-                config,
-                events,
-                core.node().peers(),
-                clock);
+                        appointments,
+                        dismissals,
+                        logins,
+                        new PasswordCheck(
+                                accounts.throttle(),
+                                limits,
+                                accounts.authenticator(),
+                                accounts.loginHistory()),
+                        trail,
+                        links,
+                        accounts.secondFactors(),
+                        accounts.authenticator().codeFlow(),
+                        config,
+                        events,
+                        core.node().peers(),
+                        clock);
+        topic.followDeletions(accounts.accounts(), core.copy());
+        return topic;
+    }
+
+    /**
+     * A standby leaves administrators as its primary has them: it also erases accounts to copy them
+     * anew.
+     */
+    private void followDeletions(Accounts accounts, StoreCopy copy) {
+        accounts.onAccessChange((account, change) -> {
+            if (change == AccessChange.DELETED) {
+                logins.forget(account.toString());
+                links.forget(account);
+                if (!copy.isHeld()) {
+                    appointments.end(account);
+                }
+            }
+        });
+        accounts.deletion()
+                .onErase(account -> {
+                    if (!copy.isHeld()) {
+                        appointments.end(account);
+                        dismissals.unlink(account);
+                    }
+                });
     }
 
     CodeFlow requireCodeFlow() {

@@ -26,7 +26,8 @@ import java.util.Optional;
         right = Right.SYSTEM,
         text = {
             "Adds an administrator, and prints their token for HTTP. It is shown only now.",
-            "If an account has this name, its user gets the same rights in the console."
+            "If an account has this name, its user gets the same rights in the console.",
+            "If an administrator adds them, their rights hold only while and where that one's do."
         })
 public record AddAdministrator(
         @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
@@ -126,7 +127,9 @@ public record AddAdministrator(
             on.topic().peers().require(Release.V0_4, "A read-only administrator without --content");
         }
         Optional<AccountId> account = on.directory().find(name).map(DirectoryEntry::account);
-        return new Added(on.topic().administrators().add(this, account), account.isPresent());
+        Chain maker = on.topic().callers().chainOf(on.caller());
+        return new Added(
+                on.topic().administrators().add(this, account, maker), account.isPresent());
     }
 
     @Override

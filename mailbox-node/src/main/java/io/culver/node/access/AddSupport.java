@@ -13,8 +13,6 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 
 /** Nobody gives rights that they lack. Fails with {@code ALREADY_EXISTS}. */
@@ -24,7 +22,8 @@ import java.util.Set;
         needs = Release.V0_3,
         text = {
             "Lets the user of an account help the users of a domain in the console.",
-            "The caller needs the rights sessions and mail, too. The appointed user gets no token."
+            "The caller needs the rights sessions and mail, too. The appointed user gets no token.",
+            "The rights hold only while and where the caller's do."
         })
 public record AddSupport(
         @Argument(label = "DOMAIN", text = "The domain, such as example.org.") DomainName domain,
@@ -43,17 +42,7 @@ public record AddSupport(
                     "appointing support needs the rights sessions and mail");
         }
         DirectoryEntry entry = on.accounts().names().entry(account);
-        var _ =
-                on.topic()
-                        .administrators()
-                        .add(
-                                AddAdministrator.of(
-                                        entry.login(),
-                                        List.of(domain),
-                                        true,
-                                        false,
-                                        Optional.empty()),
-                                Optional.of(entry.account()));
+        on.topic().appointments().add(entry, domain, on.topic().callers().chainOf(on.caller()));
         return new Done();
     }
 

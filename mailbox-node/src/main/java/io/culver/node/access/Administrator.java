@@ -20,6 +20,8 @@ import java.util.Set;
  * @param withoutContent whether they lack the right to read mail; never set before 0.4
  * @param chosenRights if there are any, they replace the usual ones
  * @param networks from which the rights hold; empty for all
+ * @param maker with whom the rights end; absent for the operator, and if a version before 0.5 has
+ *     added them
  */
 public record Administrator(
         LoginName name,
@@ -32,7 +34,14 @@ public record Administrator(
         String tokenHash,
         boolean withoutContent,
         List<Right> chosenRights,
-        List<Network> networks) {
+        List<Network> networks,
+        Optional<Maker> maker) {
+    /** In the place of the hash, for support that was appointed without a token. */
+    static final String NO_TOKEN = "none";
+
+    /** The administrator who has passed rights on. The name finds their row, and the id decides. */
+    public record Maker(LoginName name, String id) {}
+
     public Administrator {
         domains = List.copyOf(domains);
     }
@@ -68,7 +77,90 @@ public record Administrator(
                 otherHash,
                 withoutContent,
                 chosenRights,
-                networks);
+                networks,
+                maker);
+    }
+
+    Administrator madeBy(Optional<Maker> other) {
+        return new Administrator(
+                name,
+                id,
+                domains,
+                support,
+                readOnly,
+                expires,
+                account,
+                tokenHash,
+                withoutContent,
+                chosenRights,
+                networks,
+                other);
+    }
+
+    Administrator named(LoginName other) {
+        return new Administrator(
+                other,
+                id,
+                domains,
+                support,
+                readOnly,
+                expires,
+                account,
+                tokenHash,
+                withoutContent,
+                chosenRights,
+                networks,
+                maker);
+    }
+
+    Administrator withoutAccount() {
+        return new Administrator(
+                name,
+                id,
+                domains,
+                support,
+                readOnly,
+                expires,
+                Optional.empty(),
+                tokenHash,
+                withoutContent,
+                chosenRights,
+                networks,
+                maker);
+    }
+
+    /** Empty if it was their only domain, as an empty list would stand for all. */
+    Optional<Administrator> without(DomainName domain) {
+        List<DomainName> others = domains.stream().filter(it -> !it.equals(domain)).toList();
+        return others.isEmpty() ? Optional.empty() : Optional.of(in(others));
+    }
+
+    private Administrator in(List<DomainName> others) {
+        return new Administrator(
+                name,
+                id,
+                others,
+                support,
+                readOnly,
+                expires,
+                account,
+                tokenHash,
+                withoutContent,
+                chosenRights,
+                networks,
+                maker);
+    }
+
+    Maker asMaker() {
+        return new Maker(name, id);
+    }
+
+    /**
+     * Whether they are a user who supports one domain. Then they belong to it, and to their
+     * account.
+     */
+    boolean isAppointment() {
+        return support && domains.size() == 1 && account.isPresent();
     }
 
     boolean admits(Optional<InetSocketAddress> client) {

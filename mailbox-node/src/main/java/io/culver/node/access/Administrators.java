@@ -14,10 +14,13 @@ import io.culver.node.api.ListIndex;
 import io.culver.node.api.Table;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -43,32 +46,46 @@ public final class Administrators {
     }
 
     /** Returns the token. Fails with {@code ALREADY_EXISTS}. */
-    Secret add(AddAdministrator wanted, Optional<AccountId> account) {
-        LoginName name = wanted.name();
+    Secret add(AddAdministrator wanted, Optional<AccountId> account, Chain maker) {
+        Token token = Token.random(false, wanted.name().value(), random);
+        add(wanted, account, maker, token.hash());
+        return token.text();
+    }
+
+    void add(AddAdministrator wanted, Optional<AccountId> account, Chain maker, String tokenHash) {
         requireFuture(wanted.expires());
-        if (find(name).isPresent() || account.flatMap(this::of).isPresent()) {
-            throw exists(name);
+        if (find(wanted.name()).isPresent() || account.flatMap(this::of).isPresent()) {
+            throw exists(wanted.name());
         }
-        account.ifPresent(it -> links.update(it.toString(), _ -> Optional.of(new Link(name))));
-        Token token = Token.random(false, name.value(), random);
         var added =
                 new Administrator(
-                        name,
+                        wanted.name(),
                         HexFormat.of().toHexDigits(random.nextLong()),
                         wanted.domains(),
                         wanted.support(),
                         wanted.readOnly(),
                         wanted.expires(),
                         account.map(AccountId::toString),
-                        token.hash(),
+                        tokenHash,
                         wanted.isWithoutContent(),
                         wanted.rights(),
-                        wanted.networks());
+                        wanted.networks(),
+                        maker.asMaker());
+        maker.requireMayPassOn(added.rights());
+        store(added);
+    }
+
+    /**
+     * Adds the row with its link and its entries in the index. Fails with {@code ALREADY_EXISTS}.
+     */
+    void store(Administrator added) {
+        LoginName name = added.name();
+        added.account().ifPresent(it -> links.update(it, _ -> Optional.of(new Link(name))));
         addToIndex(added);
         if (!rows.add(name.value(), added)) {
+            deleteFromIndex(added);
             throw exists(name);
         }
-        return token.text();
     }
 
     private static MailException exists(LoginName name) {
@@ -77,17 +94,46 @@ public final class Administrators {
                 name + " is an administrator already: renew gives a new token");
     }
 
-    /** Replaces the token and its end. Fails with {@code NO_SUCH_ACCOUNT}. */
-    Secret renew(LoginName name, Optional<Instant> expires) {
+    /**
+     * Replaces the token and its end. The caller gets the token, so it must not outlast their
+     * rights. Fails with {@code NO_SUCH_ACCOUNT} or {@code PERMISSION_DENIED}.
+     */
+    Secret renew(LoginName name, Optional<Instant> expires, Chain caller) {
         requireFuture(expires);
         Token token = Token.random(false, name.value(), random);
         var _ =
-                rows.update(name.value(), row -> row.map(it -> it.with(token.hash(), expires)))
-                        .orElseThrow(() ->
-                                new MailException(
-                                        MailError.NO_SUCH_ACCOUNT,
-                                        "no administrator has the name " + name));
+                rows.update(name.value(), row -> row.map(it -> renewed(it, token, expires, caller)))
+                        .orElseThrow(() -> unknown(name));
         return token.text();
+    }
+
+    private Administrator renewed(
+            Administrator before, Token token, Optional<Instant> expires, Chain caller) {
+        if (caller.isOf(before)) {
+            Optional<Instant> end =
+                    Stream.concat(expires.stream(), before.expires().stream())
+                            .min(Comparator.naturalOrder());
+            return before.with(token.hash(), end);
+        }
+        requireIndependent(caller, before);
+        caller.requireMayPassOn(before.rights());
+        Administrator next = before.with(token.hash(), expires);
+        Chain chain = chainOf(next);
+        boolean endsWithCaller = caller.holder().map(chain::dependsOn).orElse(true);
+        return endsWithCaller && holds(chain) ? next : next.madeBy(caller.asMaker());
+    }
+
+    static void requireIndependent(Chain caller, Administrator other) {
+        if (caller.dependsOn(other)) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "your own rights come from " + other.name() + ": ask the operator");
+        }
+    }
+
+    static MailException unknown(LoginName name) {
+        return new MailException(
+                MailError.NO_SUCH_ACCOUNT, "no administrator has the name " + name);
     }
 
     private void requireFuture(Optional<Instant> expires) {
@@ -100,13 +146,34 @@ public final class Administrators {
         return time.filter(it -> !clock.instant().isBefore(it)).isPresent();
     }
 
-    /** Returns false if there was none. */
-    boolean remove(LoginName name) {
-        Optional<Administrator> found = find(name);
-        rows.delete(name.value());
-        found.flatMap(Administrator::account).ifPresent(links::delete);
-        found.ifPresent(it -> it.domains().forEach(domain -> indexOf(domain).delete(key(it))));
-        return found.isPresent();
+    /** Deletes the row first: links and entries of the index have no effect without it. */
+    void remove(Administrator found) {
+        change(found, _ -> Optional.empty());
+        found.account().ifPresent(links::delete);
+        deleteFromIndex(found);
+    }
+
+    /** Changes or deletes the row, unless another administrator has the name by now. */
+    void change(Administrator found, Function<Administrator, Optional<Administrator>> change) {
+        var _ =
+                rows.update(
+                        found.name().value(),
+                        row ->
+                                row.flatMap(
+                                        it -> it.id().equals(found.id()) ? change.apply(it) : row));
+    }
+
+    /** Leaves no trace of an account. Its administrator keeps the token. */
+    void unlink(AccountId account) {
+        ofIfSound(account)
+                .ifPresent(found -> change(found, it -> Optional.of(it.withoutAccount())));
+        links.delete(account.toString());
+    }
+
+    /** To be called once no administrator has the domain. */
+    void clearIndex(DomainName domain) {
+        NameList keys = indexOf(domain);
+        keys.after("").forEach(keys::delete);
     }
 
     /** Returns whether their row was damaged. A link to it has no effect without the row. */
@@ -123,6 +190,24 @@ public final class Administrators {
         return links.find(account.toString())
                 .flatMap(it -> find(it.administrator()))
                 .filter(it -> it.account().equals(Optional.of(account.toString())));
+    }
+
+    /**
+     * The same, but a damaged row counts as none: it must not keep an account from being deleted.
+     */
+    Optional<Administrator> ofIfSound(AccountId account) {
+        return links.findIfSound(account.toString())
+                .flatMap(it -> rows.findIfSound(it.administrator().value()))
+                .filter(it -> it.account().equals(Optional.of(account.toString())));
+    }
+
+    /** Those whom this one has made. Reads all rows if this one has all domains. */
+    List<Administrator> madeBy(Administrator maker) {
+        Stream<Administrator> candidates =
+                maker.domains().isEmpty() || !index.isComplete()
+                        ? rows.stream().map(Map.Entry::getValue)
+                        : maker.domains().stream().flatMap(it -> of(it).stream());
+        return candidates.filter(it -> it.maker().equals(Optional.of(maker.asMaker()))).toList();
     }
 
     /** Those who have this domain by its name. */
@@ -154,6 +239,10 @@ public final class Administrators {
         administrator.domains().forEach(it -> indexOf(it).add(key(administrator)));
     }
 
+    private void deleteFromIndex(Administrator administrator) {
+        administrator.domains().forEach(it -> indexOf(it).delete(key(administrator)));
+    }
+
     private void fillIndex(Runnable progress) {
         rows.stream()
                 .forEach(it -> {
@@ -171,8 +260,28 @@ public final class Administrators {
         return rows.list(after, limit).stream().map(Map.Entry::getValue).toList();
     }
 
-    boolean isExpired(Administrator administrator) {
-        return hasPassed(administrator.expires());
+    /** Reads the row of each maker. */
+    Chain chainOf(Administrator administrator) {
+        List<Administrator> members = new ArrayList<>();
+        Optional<Administrator> next = Optional.of(administrator);
+        while (next.isPresent() && members.size() < AccessLimits.CHAIN) {
+            members.add(next.get());
+            next = next.get().maker().flatMap(this::rowOf);
+        }
+        return new Chain(members);
+    }
+
+    private Optional<Administrator> rowOf(Administrator.Maker maker) {
+        return rows.findIfSound(maker.name().value()).filter(it -> it.id().equals(maker.id()));
+    }
+
+    boolean holds(Chain chain) {
+        return clock.instant().isBefore(chain.end());
+    }
+
+    /** Whether they have expired, or one of their makers has expired or was removed. */
+    boolean hasEnded(Administrator administrator) {
+        return !holds(chainOf(administrator));
     }
 
     /** Fails with {@code AUTHENTICATION_FAILED}. */
@@ -183,7 +292,7 @@ public final class Administrators {
                         .flatMap(rows::find)
                         .filter(it -> token.has(it.tokenHash()))
                         .orElseThrow(Token::wrong);
-        if (isExpired(found)) {
+        if (hasPassed(found.expires())) {
             throw Token.refusal("the token expired at " + found.expires().orElseThrow());
         }
         return found;

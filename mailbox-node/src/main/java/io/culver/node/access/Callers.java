@@ -1,5 +1,6 @@
 package io.culver.node.access;
 
+import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.AccountId;
@@ -12,6 +13,7 @@ import io.culver.node.api.TextForms;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 
 /** Finds out who calls. Nothing is cached, so a revocation holds at once on all nodes. */
@@ -22,6 +24,7 @@ public final class Callers {
     private final Administrators administrators;
     private final ConsoleLogins logins;
     private final AccountDirectory directory;
+    private final NameForms forms;
 
     /** Whether administrators need a second factor in the console. */
     private final boolean needsFactor;
@@ -30,7 +33,9 @@ public final class Callers {
             Administrators administrators,
             ConsoleLogins logins,
             AccountDirectory directory,
+            NameForms forms,
             boolean needsFactor) {
+        this.forms = forms;
         this.needsFactor = needsFactor;
         this.administrators = administrators;
         this.logins = logins;
@@ -61,14 +66,33 @@ public final class Callers {
                 user(key)
                         .filter(it -> !logins.wasEnded(login, it.account()))
                         .orElseThrow(ConsoleLogins::ended);
+        if (login.credential().equals(LoginLinks.CREDENTIAL)) {
+            return byLink(login, user);
+        }
         boolean mayAdminister =
-                !login.credential().equals(LoginLinks.CREDENTIAL)
-                        && (!needsFactor
-                                || login.way().filter(ConsoleLogins.Way::secondFactor).isPresent());
+                !needsFactor || login.way().filter(ConsoleLogins.Way::secondFactor).isPresent();
         Caller caller = of(user.login(), user.account(), it -> mayAdminister && it.admits(client));
         return user.hasPassword() || login.credential().equals(Identity.PASSWORD)
                 ? caller
                 : caller.with(logins.isFresh(login) ? Caller.Proof.GIVEN : Caller.Proof.NEW_LOGIN);
+    }
+
+    /** A link proves nothing about who has it, and its login ends with its maker's right. */
+    private Caller byLink(ConsoleLogins.Login login, DirectoryEntry user) {
+        if (login.maker().filter(it -> !mayMakeLink(it, user.login())).isPresent()) {
+            throw ConsoleLogins.ended();
+        }
+        return of(user.login(), user.account(), _ -> false)
+                .with(user.hasPassword() ? Caller.Proof.PASSWORD : Caller.Proof.NEW_LOGIN)
+                .byLink();
+    }
+
+    boolean mayMakeLink(String maker, LoginName user) {
+        return byKey(maker)
+                .filter(it -> it.rights().contains(Right.LINKS))
+                .filter(it ->
+                        it.hasAllDomains() || forms.domainOf(user).filter(it::has).isPresent())
+                .isPresent();
     }
 
     /** The user whom a token of the console logs in; empty for an administrator's token. */
@@ -77,17 +101,19 @@ public final class Callers {
         return key[0].equals(USER) ? Optional.of(new LoginName(key[2])) : Optional.empty();
     }
 
-    static Caller admitted(Administrator it, Optional<InetSocketAddress> client) {
-        if (!it.admits(client)) {
+    Caller admitted(Administrator it, Optional<InetSocketAddress> client) {
+        Chain chain = administrators.chainOf(it);
+        if (!administrators.holds(chain)) {
+            throw Token.refusal("the rights have expired, or have ended with those of their maker");
+        }
+        if (!chain.admits(client)) {
             throw Token.refusal("the token is not accepted from this address");
         }
         return of(it);
     }
 
     private Optional<Administrator> administrator(String[] key) {
-        return administrators
-                .find(new LoginName(key[2]))
-                .filter(it -> it.id().equals(key[1]) && !administrators.isExpired(it));
+        return administrators.find(new LoginName(key[2])).filter(it -> it.id().equals(key[1]));
     }
 
     private Optional<DirectoryEntry> user(String[] key) {
@@ -103,10 +129,50 @@ public final class Callers {
         }
         String[] parts = key.split(" ", -1);
         return switch (parts[0]) {
-            case ADMINISTRATOR -> administrator(parts).map(Callers::of);
+            case ADMINISTRATOR ->
+                    administrator(parts)
+                            .filter(it -> !administrators.hasEnded(it))
+                            .map(Callers::of);
             case USER -> user(parts).map(it -> of(it.login(), it.account()));
             default -> Optional.empty();
         };
+    }
+
+    /**
+     * The administrator behind a key, by their token or by their account; also one who has ended.
+     */
+    Optional<Administrator> behind(String key) {
+        String[] parts = key.split(" ", -1);
+        return switch (parts[0]) {
+            case ADMINISTRATOR -> administrator(parts);
+            case USER -> administrators.of(new AccountId(UUID.fromString(parts[1])));
+            default -> Optional.empty();
+        };
+    }
+
+    /**
+     * Where a caller's rights come from. Fails with {@code AUTHENTICATION_FAILED} if they were just
+     * removed.
+     */
+    Chain chainOf(Caller caller) {
+        return caller.isOperator()
+                ? Chain.OPERATOR
+                : administrators.chainOf(behind(caller.key()).orElseThrow(Token::wrong));
+    }
+
+    /**
+     * Whether an administrator has lost a right or a domain since they were found as this caller.
+     */
+    public boolean hasLostRights(Caller before) {
+        if (before.isOperator() || !before.isAdministrator()) {
+            return false;
+        }
+        return behind(before.key())
+                .filter(it ->
+                        !administrators.hasEnded(it)
+                                && it.rights().containsAll(before.rights())
+                                && Set.copyOf(it.domains()).equals(before.domains()))
+                .isEmpty();
     }
 
     /** Whether this is the key of the administrator: by their token, or by their account. */
@@ -130,12 +196,15 @@ public final class Callers {
         return of(name, account, _ -> true);
     }
 
-    private Caller of(LoginName name, AccountId account, Predicate<Administrator> counts) {
+    private Caller of(LoginName name, AccountId account, Predicate<Chain> counts) {
         Optional<Administrator> also =
                 administrators
                         .of(account)
+                        .filter(it -> !Appointments.hasLeft(it, name, forms))
+                        .map(administrators::chainOf)
                         .filter(counts)
-                        .filter(it -> !administrators.isExpired(it));
+                        .filter(administrators::holds)
+                        .flatMap(Chain::holder);
         return new Caller(
                 String.join(" ", USER, account.toString(), name.value()),
                 Optional.of(name),

@@ -28,6 +28,7 @@ public final class ConsoleLogins {
      * @param credential what they logged in with; of an administrator's token, its hash
      * @param way absent for a password or a token alone
      * @param spared the end of all sessions that this login has caused itself
+     * @param maker of the link by which they came, as the key of a caller; never set before 0.5
      */
     public record Login(
             String tokenHash,
@@ -36,9 +37,10 @@ public final class ConsoleLogins {
             Instant began,
             Instant used,
             Optional<Way> way,
-            Optional<Instant> spared) {
+            Optional<Instant> spared,
+            Optional<String> maker) {
         private Login with(String hash, Instant use, Optional<Instant> end) {
-            return new Login(hash, caller, credential, began, use, way, end);
+            return new Login(hash, caller, credential, began, use, way, end, maker);
         }
     }
 
@@ -73,6 +75,16 @@ public final class ConsoleLogins {
 
     Secret begin(
             String holder, Caller caller, String credential, Instant began, Optional<Way> way) {
+        return begin(holder, caller, credential, began, way, Optional.empty());
+    }
+
+    private Secret begin(
+            String holder,
+            Caller caller,
+            String credential,
+            Instant began,
+            Optional<Way> way,
+            Optional<String> maker) {
         Table<Login> logins = of(holder);
         List<Map.Entry<String, Login>> others =
                 logins.all().stream()
@@ -96,8 +108,19 @@ public final class ConsoleLogins {
                                 began,
                                 clock.instant(),
                                 way,
-                                Optional.empty()));
+                                Optional.empty(),
+                                maker));
         return token.text();
+    }
+
+    Secret beginByLink(AccountId account, Caller user, LoginLinks.Link link) {
+        return begin(
+                account.toString(),
+                user,
+                LoginLinks.CREDENTIAL,
+                link.made(),
+                Optional.empty(),
+                Optional.of(link.maker()));
     }
 
     /** Counts as a use. Fails with {@code AUTHENTICATION_FAILED}. */
@@ -164,9 +187,9 @@ public final class ConsoleLogins {
         find(token).ifPresent(_ -> of(holder(token)).delete(id(token)));
     }
 
-    /** Deletes the logins of an account, which have its name. */
-    void forget(AccountId account) {
-        Table<Login> logins = of(account.toString());
+    /** Deletes the logins of the account or administrator with this id, which have the name. */
+    void forget(String holder) {
+        Table<Login> logins = of(holder);
         logins.all().forEach(it -> logins.delete(it.getKey()));
     }
 

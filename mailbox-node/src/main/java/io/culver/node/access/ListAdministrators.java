@@ -32,6 +32,8 @@ public record ListAdministrators(
      *
      * @param domains empty for all
      * @param content whether they may read what mail says
+     * @param maker the administrator with whom their rights end
+     * @param ended whether they have expired, or have ended with a maker
      */
     public record Listed(
             LoginName name,
@@ -42,7 +44,9 @@ public record ListAdministrators(
             boolean hasAccount,
             boolean content,
             List<Right> chosenRights,
-            List<Network> networks) {}
+            List<Network> networks,
+            Optional<LoginName> maker,
+            boolean ended) {}
 
     /** In the order of their names. */
     public record Page(List<Listed> administrators, Optional<String> next) {}
@@ -56,17 +60,7 @@ public record ListAdministrators(
     public Page run(Call<AccessTopic> on) {
         List<Listed> page =
                 on.topic().administrators().list(after.orElse(""), pageSize()).stream()
-                        .map(it ->
-                                new Listed(
-                                        it.name(),
-                                        it.domains(),
-                                        it.support(),
-                                        it.readOnly(),
-                                        it.expires(),
-                                        it.account().isPresent(),
-                                        it.rights().contains(Right.CONTENT),
-                                        it.chosenRights(),
-                                        it.networks()))
+                        .map(it -> shown(it, on.topic().administrators().hasEnded(it)))
                         .toList();
         return new Page(
                 page,
@@ -75,11 +69,26 @@ public record ListAdministrators(
                         : Optional.of(page.getLast().name().value()));
     }
 
+    private static Listed shown(Administrator it, boolean hasEnded) {
+        return new Listed(
+                it.name(),
+                it.domains(),
+                it.support(),
+                it.readOnly(),
+                it.expires(),
+                it.account().isPresent(),
+                it.rights().contains(Right.CONTENT),
+                it.chosenRights(),
+                it.networks(),
+                it.maker().map(Administrator.Maker::name),
+                hasEnded);
+    }
+
     @Override
     public void print(Page page, Output out) {
         for (Listed it : page.administrators()) {
             out.line(
-                    "%s  %s%s%s%s%s%s",
+                    "%s  %s%s%s%s%s%s%s%s",
                     it.name(),
                     it.domains().isEmpty()
                             ? "all domains"
@@ -90,7 +99,9 @@ public record ListAdministrators(
                     it.readOnly() ? ", read-only" + (it.content() ? ", reads mail" : "") : "",
                     it.expires().map(end -> ", until " + end).orElse(""),
                     listed("rights", it.chosenRights()),
-                    listed("from", it.networks()));
+                    listed("from", it.networks()),
+                    it.maker().map(by -> ", ends with " + by).orElse(""),
+                    it.ended() ? ", has ended" : "");
         }
     }
 

@@ -11,7 +11,7 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import java.util.List;
 
-/** Leaves out those who support other domains, too. */
+/** Leaves out those who support other domains, too, and those whose rights have ended. */
 @Description(
         name = "support list",
         right = Right.LOOKUP,
@@ -34,6 +34,7 @@ public record ListSupport(
                         .filter(it ->
                                 it.isSupportOf(domain)
                                         && on.topic().access().has(on.caller(), it.name()))
+                        .filter(it -> !on.topic().administrators().hasEnded(it))
                         .map(Administrator::name)
                         .toList());
     }

@@ -59,7 +59,7 @@ public record LogIn(
             return new LoggedIn(
                     logins.begin(
                             it.id(),
-                            Callers.admitted(it, on.caller().address()),
+                            on.topic().callers().admitted(it, on.caller().address()),
                             it.tokenHash(),
                             began));
         }

@@ -9,6 +9,7 @@ import io.culver.model.Secret;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
+import io.culver.node.api.Caller;
 import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
@@ -26,7 +27,7 @@ import java.time.temporal.ChronoUnit;
         needs = Release.V0_4,
         text = {
             "Makes a link that logs the user in to the console: once, and within five minutes.",
-            "It replaces the account's earlier link, gives no rights of an administrator, and shows in the user's history."
+            "It replaces the account's earlier link, gives no lasting access and no rights of an administrator, and shows in the user's history."
         })
 public record MakeLoginLink(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)
@@ -53,8 +54,14 @@ public record MakeLoginLink(
         }
         Instant end =
                 topic.clock().instant().plus(AccessLimits.FRESH).truncatedTo(ChronoUnit.SECONDS);
+        Caller maker =
+                topic.callers()
+                        .chainOf(on.caller())
+                        .holder()
+                        .map(Callers::of)
+                        .orElse(Caller.OPERATOR);
         Secret token =
-                topic.links().make(topic.callers().of(entry.login(), entry.account()), on.caller());
+                topic.links().make(topic.callers().of(entry.login(), entry.account()), maker);
         topic.trail().record(on.caller(), entry.account(), AccessTrail.Kind.LOGIN_LINK_MADE);
         return new Made(
                 Secret.of(console.resolve("/login/link?key=" + TextForms.format(token)).toString()),

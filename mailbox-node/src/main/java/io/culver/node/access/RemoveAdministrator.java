@@ -1,8 +1,6 @@
 package io.culver.node.access;
 
 import io.culver.model.LoginName;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -12,25 +10,35 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.ListReceivers;
 import io.culver.node.event.domain.EventReceiver;
-import io.culver.node.event.feed.Receivers;
 import java.util.List;
-import java.util.Set;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}. */
 @Description(
         name = "administrator remove",
         right = Right.SYSTEM,
         takesLong = true,
-        text = "Removes an administrator. Their token ends at once; an account of this name stays.")
+        text = {
+            "Removes an administrator. Their token ends at once; an account of this name stays.",
+            "The administrators, support, login links and receivers that they have added stop working, too."
+        })
 public record RemoveAdministrator(
         @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
         @Argument(
                         option = "--with-receivers",
                         text = "Also removes the receivers of events that they have added.")
-                boolean withReceivers)
+                boolean withReceivers,
+        @Argument(
+                        option = "--take-over",
+                        text =
+                                "Keeps their administrators, support and receivers working, as the caller's.")
+                boolean takeOver)
         implements Operation<AccessTopic, RemoveAdministrator.Removed> {
     /** The receivers that they had added: removed too, or else left. */
     public record Removed(List<ListReceivers.Listed> receivers) {}
+
+    public RemoveAdministrator(LoginName name, boolean withReceivers) {
+        this(name, withReceivers, false);
+    }
 
     @Override
     public Audit audit() {
@@ -44,27 +52,18 @@ public record RemoveAdministrator(
             return new Removed(List.of());
         }
         Administrator found =
-                administrators
-                        .find(name)
-                        .orElseThrow(() ->
-                                new MailException(
-                                        MailError.NO_SUCH_ACCOUNT,
-                                        "no administrator has the name " + name));
-        Receivers receivers = on.topic().events().receivers();
-        List<EventReceiver> own =
-                (found.domains().isEmpty()
-                                ? on.topic().events().allReceivers()
-                                : receivers.of(Set.copyOf(found.domains())))
-                        .stream()
-                                .filter(it ->
-                                        it.owner()
-                                                .filter(by -> Callers.isOf(found, by.key()))
-                                                .isPresent())
-                                .toList();
-        if (withReceivers) {
-            own.forEach(it -> receivers.remove(it.name()));
+                administrators.find(name).orElseThrow(() -> Administrators.unknown(name));
+        Chain caller = on.topic().callers().chainOf(on.caller());
+        Administrators.requireIndependent(caller, found);
+        Dismissals dismissals = on.topic().dismissals();
+        List<EventReceiver> own = dismissals.receiversOf(found);
+        if (takeOver) {
+            dismissals.handOver(found, caller);
         }
-        var _ = administrators.remove(name);
+        if (withReceivers) {
+            own.forEach(it -> on.topic().events().receivers().remove(it.name()));
+        }
+        dismissals.remove(found);
         return new Removed(own.stream().map(ListReceivers.Listed::of).toList());
     }
 
@@ -74,11 +73,13 @@ public record RemoveAdministrator(
         for (ListReceivers.Listed it : removed.receivers()) {
             String receiver =
                     it.name() + it.domain().map(domain -> " --domain " + domain).orElse("");
-            out.line(
-                    withReceivers
-                            ? "receiver %s removed"
-                            : "their receiver still gets events; to end that: culver receiver remove %s",
-                    receiver);
+            if (withReceivers || takeOver) {
+                out.line("receiver %s %s", receiver, withReceivers ? "removed" : "taken over");
+            } else {
+                out.line(
+                        "their receiver is not called any more; to delete it: culver receiver remove %s",
+                        receiver);
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import java.util.Optional;
 
 /**
  * The name is no {@link LoginName}, as this changes no account, and the name may have none. Fails
@@ -35,11 +36,15 @@ public record RemoveSupport(
 
     @Override
     public Done run(Call<AccessTopic> on) {
-        var login = new LoginName(name);
-        if (!new ListSupport(domain).run(on).names().contains(login)
-                || !on.topic().administrators().remove(login)) {
+        Optional<Administrator> found =
+                on.topic()
+                        .administrators()
+                        .find(new LoginName(name))
+                        .filter(it -> it.isSupportOf(domain));
+        if (found.isEmpty() || !on.topic().access().has(on.caller(), found.get().name())) {
             throw new MailException(MailError.NO_SUCH_ACCOUNT, "the domain has no such support");
         }
+        on.topic().dismissals().remove(found.get());
         return new Done();
     }
 

@@ -17,7 +17,10 @@ import java.util.Optional;
 @Description(
         name = "administrator renew",
         right = Right.SYSTEM,
-        text = "Prints a new token for an administrator. The old one ends at once.")
+        text = {
+            "Prints a new token for an administrator. The old one ends at once.",
+            "Administrators cannot prolong their own rights, and a token that they get for another ends with their own."
+        })
 public record RenewToken(
         @Argument(label = "NAME", text = "The administrator's name.") LoginName name,
         @Argument(
@@ -36,7 +39,12 @@ public record RenewToken(
 
     @Override
     public Renewed run(Call<AccessTopic> on) {
-        return new Renewed(on.topic().administrators().renew(name, expires));
+        Secret token =
+                on.topic()
+                        .administrators()
+                        .renew(name, expires, on.topic().callers().chainOf(on.caller()));
+        on.topic().events().receiverOwners().readAgain();
+        return new Renewed(token);
     }
 
     @Override

@@ -31,6 +31,7 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
      * @param domains in which the rights hold; empty for all
      * @param proof of a user
      * @param withheld whether the user is an administrator, but not with this login
+     * @param byLink whether the user has come by a login link
      */
     public record Shown(
             Optional<LoginName> name,
@@ -39,7 +40,8 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
             List<DomainName> domains,
             boolean readOnly,
             Optional<Caller.Proof> proof,
-            boolean withheld) {}
+            boolean withheld,
+            boolean byLink) {}
 
     @Override
     public Audit audit() {
@@ -62,7 +64,8 @@ public record ShowCaller() implements Operation<AccessTopic, ShowCaller.Shown> {
                 caller.isReadOnly(),
                 caller.account().map(_ -> caller.proof()),
                 !caller.isAdministrator()
-                        && caller.account().flatMap(on.topic().administrators()::of).isPresent());
+                        && caller.account().flatMap(on.topic().administrators()::of).isPresent(),
+                caller.isByLink());
     }
 
     @Override

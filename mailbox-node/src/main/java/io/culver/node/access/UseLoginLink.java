@@ -12,11 +12,10 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
 import io.culver.node.trail.AccessTrail;
-import java.util.Optional;
 
 /**
- * Fails with {@code AUTHENTICATION_FAILED}, also if the link's maker was removed, or the user's
- * sessions were ended.
+ * Fails with {@code AUTHENTICATION_FAILED}, also if the link's maker has lost the right, or the
+ * user's sessions were ended.
  */
 @Description(
         name = "console link",
@@ -36,18 +35,12 @@ public record UseLoginLink(@Argument(text = "The key in the link.") Secret key)
         LoginLinks.Link link = topic.links().use(Token.parse(TextForms.format(key)));
         Caller user =
                 topic.callers()
-                        .byKey(link.maker())
-                        .flatMap(_ -> topic.callers().byKey(link.user()))
+                        .byKey(link.user())
+                        .filter(it ->
+                                topic.callers().mayMakeLink(link.maker(), it.name().orElseThrow()))
                         .orElseThrow(LoginLinks::refusal);
         AccountId account = user.account().orElseThrow();
-        Secret token =
-                topic.logins()
-                        .begin(
-                                account.toString(),
-                                user,
-                                LoginLinks.CREDENTIAL,
-                                link.made(),
-                                Optional.of(new ConsoleLogins.Way(false, true)));
+        Secret token = topic.logins().beginByLink(account, user, link);
         topic.trail()
                 .record(
                         topic.callers().byToken(TextForms.format(token)).at(on.caller().address()),

@@ -20,6 +20,7 @@ import java.util.Optional;
         name = "account quota",
         right = Right.ACCOUNTS,
         units = true,
+        givesNoAccess = true,
         text = {
             "Sets limits of an account, and shows its usage and limits.",
             "Limits that are not given stay as they are."

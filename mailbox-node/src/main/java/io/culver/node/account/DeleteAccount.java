@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
         name = "account delete",
         right = Right.ACCOUNTS,
         takesLong = true,
+        givesNoAccess = true,
         text = {
             "Deletes an account. Nobody can log in to it any more.",
             "Until the retention period is over, undelete restores it.",

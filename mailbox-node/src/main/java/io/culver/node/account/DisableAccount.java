@@ -15,6 +15,7 @@ import io.culver.node.api.Right;
         name = "account disable",
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
+        givesNoAccess = true,
         text = {
             "Refuses all logins to an account, and ends its sessions.",
             "Its mail is kept until the account is enabled or deleted."

@@ -34,6 +34,7 @@ import java.util.function.Function;
         limitsItself = true,
         task = true,
         reportsProgress = true,
+        byLink = true,
         text = {
             "Changes an account's password, or with --from those of all accounts of a file.",
             "The file is as for add. Only its names, passwords and hashes are used."

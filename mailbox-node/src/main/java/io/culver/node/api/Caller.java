@@ -17,6 +17,7 @@ import java.util.Set;
  * @param domains in which the rights hold; empty for all
  * @param address of the client
  * @param proof what the user must do for a change that gives lasting access
+ * @param isByLink whether a login link has let them in, so that they may not be the user
  */
 public record Caller(
         String key,
@@ -26,7 +27,8 @@ public record Caller(
         Set<DomainName> domains,
         boolean isReadOnly,
         Optional<InetSocketAddress> address,
-        Proof proof) {
+        Proof proof,
+        boolean isByLink) {
     /** How a user shows that it is still they who sit at the browser. */
     public enum Proof {
         PASSWORD,
@@ -71,7 +73,7 @@ public record Caller(
             Set<DomainName> domains,
             boolean isReadOnly,
             Optional<InetSocketAddress> address) {
-        this(key, name, account, rights, domains, isReadOnly, address, Proof.PASSWORD);
+        this(key, name, account, rights, domains, isReadOnly, address, Proof.PASSWORD, false);
     }
 
     public boolean isOperator() {
@@ -96,10 +98,15 @@ public record Caller(
     }
 
     public Caller at(Optional<InetSocketAddress> client) {
-        return new Caller(key, name, account, rights, domains, isReadOnly, client, proof);
+        return new Caller(key, name, account, rights, domains, isReadOnly, client, proof, isByLink);
     }
 
     public Caller with(Proof needed) {
-        return new Caller(key, name, account, rights, domains, isReadOnly, address, needed);
+        return new Caller(
+                key, name, account, rights, domains, isReadOnly, address, needed, isByLink);
+    }
+
+    public Caller byLink() {
+        return new Caller(key, name, account, rights, domains, isReadOnly, address, proof, true);
     }
 }

@@ -39,6 +39,18 @@ public @interface Description {
     boolean users() default false;
 
     /**
+     * Whether a user who has come by a login link may make this change. It must give no lasting
+     * access, or require the user's own password for that.
+     */
+    boolean byLink() default false;
+
+    /**
+     * Whether this change cannot let anybody into the account. Then all who could dismiss a
+     * domain's support may apply it to the support's account.
+     */
+    boolean givesNoAccess() default false;
+
+    /**
      * Whether it limits its work and its result to what {@link Call#caller} has, as a list does.
      * Without this, a caller who has only some domains must name something in them.
      */

@@ -6,10 +6,11 @@ import io.culver.mailbox.MailboxService;
 import io.culver.model.QuotaLimits;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Administrators;
+import io.culver.node.access.Dismissals;
 import io.culver.node.api.Commands;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
-import io.culver.node.event.feed.Receivers;
+import io.culver.node.event.EventTopic;
 import java.util.List;
 import java.util.Map;
 
@@ -18,7 +19,8 @@ public record DomainTopic(
         HostedDomains domains,
         QuotaLimits standardQuota,
         Administrators administrators,
-        Receivers receivers,
+        Dismissals dismissals,
+        EventTopic events,
         Brands brands,
         DomainAudit audit,
         StoredFiles files,
@@ -38,15 +40,15 @@ public record DomainTopic(
                             ShowDomainAudit.class),
                     Map.of("domain", "Gives domains a standard quota and limits."));
 
-    public static DomainTopic of(
-            MailboxService core, AccessTopic access, Receivers receivers, StoredFiles files) {
+    public static DomainTopic of(MailboxService core, AccessTopic access, StoredFiles files) {
         Registry registry = core.accounts().store().registry();
 
         return new DomainTopic(
                 core.accounts().domains(),
                 core.config().standardQuota(),
                 access.administrators(),
-                receivers,
+                access.dismissals(),
+                access.events(),
                 new Brands(registry),
                 new DomainAudit(registry, core.accounts().domains(), core.node().clock()),
                 files,

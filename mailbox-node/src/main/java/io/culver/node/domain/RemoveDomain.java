@@ -2,7 +2,6 @@ package io.culver.node.domain;
 
 import io.culver.model.DomainName;
 import io.culver.model.LoginName;
-import io.culver.node.access.Administrator;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -11,17 +10,17 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventReceiver;
-import io.culver.node.event.feed.Receivers;
 import java.util.List;
-import java.util.Set;
 
 /** Deletes no account. */
 @Description(
         name = "domain remove",
         right = Right.SYSTEM,
         takesLong = true,
-        text =
-                "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts and administrators stay.")
+        text = {
+            "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts stay.",
+            "Its administrators and its support lose it. Those who have no other domain are removed."
+        })
 public record RemoveDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
         implements Operation<DomainTopic, RemoveDomain.Removed> {
@@ -30,7 +29,7 @@ public record RemoveDomain(
      *
      * @param existed false if there was no such domain
      * @param receivers those that were removed
-     * @param administrators those who keep their rights in it
+     * @param administrators those who have lost their rights in it
      */
     public record Removed(
             boolean existed, List<String> receivers, List<LoginName> administrators) {}
@@ -42,17 +41,15 @@ public record RemoveDomain(
 
     @Override
     public Removed run(Call<DomainTopic> on) {
-        // First, or they would get the events of the domain's next owner.
-        Receivers receivers = on.topic().receivers();
-        List<EventReceiver.Name> own =
-                receivers.of(Set.of(domain)).stream().map(EventReceiver::name).toList();
-        own.forEach(receivers::remove);
+        // First, or they would get the accounts and events of the domain's next owner.
+        List<LoginName> administrators = on.topic().dismissals().takeAway(domain);
+        List<EventReceiver.Name> own = on.topic().events().removeAll(domain);
         on.topic().brands().delete(domain);
         on.topic().audit().journal(domain).delete();
         return new Removed(
                 on.topic().domains().remove(domain),
                 own.stream().map(EventReceiver.Name::value).toList(),
-                on.topic().administrators().of(domain).stream().map(Administrator::name).toList());
+                administrators);
     }
 
     @Override
@@ -61,11 +58,6 @@ public record RemoveDomain(
                 result.existed() ? "domain %s removed; its accounts stay" : "there is no domain %s",
                 domain);
         result.receivers().forEach(it -> out.line("receiver %s removed", it));
-        result.administrators()
-                .forEach(it ->
-                        out.note(
-                                "administrator "
-                                        + it
-                                        + " keeps the rights in this domain: see administrator remove"));
+        result.administrators().forEach(it -> out.line("administrator %s has lost the domain", it));
     }
 }

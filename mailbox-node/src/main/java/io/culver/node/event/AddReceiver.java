@@ -113,7 +113,7 @@ public record AddReceiver(
                         : Set.copyOf(kinds);
         Receivers receivers = on.topic().receivers();
         Optional<URI> uri = address.map(ReceiverAddress::uri);
-        var owner = on.caller().name().map(it -> new EventReceiver.Owner(on.caller().key(), it));
+        Optional<EventReceiver.Owner> owner = on.topic().receiverOwners().ownerFor(on.caller());
         // The resume point says that the name was free when an earlier attempt began.
         Optional<EventReceiver> earlier =
                 on.task()

@@ -71,6 +71,17 @@ public final class DirectoryCalls {
         }
     }
 
+    /**
+     * Deletes the entries of receivers of this domain whose adding has failed. Reads the whole
+     * list.
+     */
+    void forgetAll(DomainName domain) {
+        listed.after("")
+                .filter(it -> it.endsWith("@" + domain))
+                .filter(it -> receivers.find(EventReceiver.Name.parse(it)).isEmpty())
+                .forEach(listed::delete);
+    }
+
     /** The number of events that wait for a receiver with an address. */
     long waiting(EventReceiver receiver) {
         return EventKind.needJournal(receiver.kinds()) && receiver.address().isPresent()

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 /**
  * Events and their receivers.
  *
- * @param domains those that ever had a receiver of their own
+ * @param domains those that have had a receiver of their own, until they are removed
  */
 public record EventTopic(
         Feeds feeds,
@@ -104,6 +104,24 @@ public record EventTopic(
                         SECTIONS_OF_DOMAINS),
                 directory,
                 new DirectoryCalls(environment, directory, receivers, webhooks));
+    }
+
+    public ReceiverOwners receiverOwners() {
+        return webhooks.owners();
+    }
+
+    /**
+     * Removes the receivers of a domain with all that names it, and returns them. Can be repeated.
+     */
+    public List<EventReceiver.Name> removeAll(DomainName domain) {
+        List<EventReceiver.Name> own = receivers.namesOf(domain);
+        own.forEach(receivers::remove);
+        calls.forgetAll(domain);
+        domains.delete(domain.value());
+        if (!receivers.namesOf(domain).isEmpty()) { // one was added meanwhile
+            domains.add(domain.value());
+        }
+        return own;
     }
 
     /** All receivers, in the order of their names, by a read for each of the domains. */

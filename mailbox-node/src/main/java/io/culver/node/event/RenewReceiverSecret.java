@@ -11,6 +11,8 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.TextForms;
+import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.Receivers;
 import java.util.Optional;
 
 /** Fails with {@code CANNOT} if the receiver has no address. */
@@ -19,8 +21,10 @@ import java.util.Optional;
         right = Right.CONTENT,
         needs = Release.V0_4,
         takesLong = true,
-        text =
-                "Gives a receiver a new secret. For one day, calls are signed with the former one, too.")
+        text = {
+            "Gives a receiver a new secret. For one day, calls are signed with the former one, too.",
+            "If the rights of its owner have ended, the caller becomes its owner, and it gets events again."
+        })
 public record RenewReceiverSecret(
         @Argument(text = ReceiverName.TEXT) ReceiverName name,
         @Argument(option = "--domain", text = ReceiverName.DOMAIN) Optional<DomainName> domain)
@@ -35,7 +39,13 @@ public record RenewReceiverSecret(
 
     @Override
     public Renewed run(Call<EventTopic> on) {
-        return new Renewed(SignedCall.secret(on.topic().receivers().renewKey(name.in(domain))));
+        Receivers receivers = on.topic().receivers();
+        ReceiverOwners owners = on.topic().receiverOwners();
+        EventReceiver receiver = receivers.requireCalled(name.in(domain));
+        if (owners.refusal(receiver).isPresent()) {
+            receivers.setOwner(receiver, owners.ownerFor(on.caller()));
+        }
+        return new Renewed(SignedCall.secret(receivers.renewKey(receiver.name())));
     }
 
     @Override

@@ -27,6 +27,7 @@ public final class Webhooks implements EventCaller {
     private final OutsideAddresses outside;
     private final ExecutorService threads;
     private final Clock clock;
+    private final ReceiverOwners owners;
 
     /** By whether they use TLS. */
     private final Map<Boolean, Poster> posters = new HashMap<>();
@@ -37,6 +38,11 @@ public final class Webhooks implements EventCaller {
         this.outside = outside;
         this.threads = threads;
         this.clock = clock;
+        owners = new ReceiverOwners(clock);
+    }
+
+    ReceiverOwners owners() {
+        return owners;
     }
 
     /** Refuses an address early that could not be called now. Each connection is checked again. */
@@ -64,6 +70,10 @@ public final class Webhooks implements EventCaller {
     }
 
     Optional<Refusal> post(EventReceiver receiver, SignedCall call) {
+        Optional<Refusal> ended = owners.refusal(receiver);
+        if (ended.isPresent()) {
+            return ended;
+        }
         return post(
                 receiver.address().orElseThrow(),
                 call.headers(),

@@ -25,6 +25,7 @@ import java.util.Optional;
         name = "account app-password add",
         right = Right.ACCOUNTS,
         users = true,
+        byLink = true,
         text = "Adds an app password and prints it. It cannot be shown again.")
 public record AddAppPassword(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

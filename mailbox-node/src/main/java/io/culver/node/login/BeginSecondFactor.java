@@ -20,6 +20,7 @@ import io.culver.node.api.TextForms;
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = {
             "Prints a new seed for one-time codes, and its URI for an authenticator app.",
             "Logins stay as they are until a code is confirmed."

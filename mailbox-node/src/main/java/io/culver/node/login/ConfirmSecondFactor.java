@@ -22,6 +22,7 @@ import java.util.Optional;
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = {
             "Turns one-time codes on, if the authenticator app makes the right one.",
             "This ends the sessions that the password alone has opened."

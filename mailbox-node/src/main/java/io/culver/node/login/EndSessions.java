@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
         name = "session end",
         right = Right.SESSIONS,
         users = true,
+        givesNoAccess = true,
+        byLink = true,
         text = {
             "Disconnects the clients of an account, or one client.",
             "They can log in again. To keep them out, change the password or disable the"

@@ -19,6 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
         right = Right.SESSIONS,
         users = true,
         isForConsole = true,
+        givesNoAccess = true,
+        byLink = true,
         text = "Ends all sessions of an account, except the caller's login to the console.")
 public record LockOutOthers(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

@@ -19,6 +19,7 @@ import java.util.Optional;
         name = "second-factor remove",
         right = Right.SESSIONS,
         users = true,
+        byLink = true,
         text = "Accepts the account's password alone again, such as after a lost phone.")
 public record RemoveSecondFactor(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

@@ -22,6 +22,7 @@ import java.util.Optional;
         right = Right.ACCOUNTS,
         needs = Release.V0_4,
         users = true,
+        byLink = true,
         text =
                 "Makes ten recovery codes, which replace the earlier ones. Each works once in place of a one-time code.")
 public record RenewRecoveryCodes(

@@ -15,6 +15,8 @@ import io.culver.node.api.Right;
         name = "account app-password revoke",
         right = Right.SESSIONS,
         users = true,
+        givesNoAccess = true,
+        byLink = true,
         text = "Deletes an app password, and ends the sessions that it opened.")
 public record RevokeAppPassword(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

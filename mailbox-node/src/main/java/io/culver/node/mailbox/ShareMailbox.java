@@ -32,6 +32,7 @@ import java.util.Optional;
         right = Right.ACCOUNTS,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = "Lets another user, a group or everybody use mailboxes.")
 public record ShareMailbox(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
@@ -72,7 +73,10 @@ public record ShareMailbox(
                 requireAllowedToUsers(identifier, identifiers.groups(), mailboxes.account());
             }
         }
-        if (!with.isNegative() && !rights.rights().isEmpty()) {
+        // Fewer negative rights are more access.
+        boolean needsProof =
+                with.isNegative() ? on.caller().isByLink() : !rights.rights().isEmpty();
+        if (needsProof) {
             on.topic()
                     .ownPassword()
                     .require(on.caller(), on.accounts().names().entry(account), presentPassword);

@@ -24,6 +24,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         users = true,
         task = true,
+        byLink = true,
         text = {
             "Brings back what account missing lists, to where it was: all that matches the options.",
             "Deleted mailboxes are created again. What Trash still has leaves it."

@@ -20,6 +20,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         users = true,
         task = true,
+        byLink = true,
         text = {
             "Brings back the mail that mailboxes had at a time, in place or below a folder.",
             "With --into, the mailboxes are copied as they were, and existing mail is not changed.",

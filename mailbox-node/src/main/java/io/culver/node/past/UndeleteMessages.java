@@ -21,6 +21,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         users = true,
         task = true,
+        byLink = true,
         text = {
             "Puts deleted messages into a mailbox: those that match all options given.",
             "Messages that another mailbox still has are skipped.",

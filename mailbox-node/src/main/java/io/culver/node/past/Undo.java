@@ -27,6 +27,7 @@ import java.util.function.Consumer;
         right = Right.MAIL,
         users = true,
         task = true,
+        byLink = true,
         text = {
             "Takes back what one session or device has moved, deleted, flagged and renamed, and keeps"
                     + " what others did since.",

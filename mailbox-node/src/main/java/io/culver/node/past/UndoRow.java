@@ -23,6 +23,7 @@ import java.util.function.Consumer;
         users = true,
         task = true,
         needs = Release.V0_4,
+        byLink = true,
         text = {
             "Takes back a row of the timeline, or some of its messages.",
             "Messages that others have moved since stay there, unless they are chosen. A renamed mailbox returns as a whole."

@@ -15,6 +15,7 @@ import java.util.Optional;
         name = "account consent withdraw",
         right = Right.MAIL,
         users = true,
+        byLink = true,
         text = "Ends the consent at once. Only the user or the operator can do this.")
 public record WithdrawConsent(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)

@@ -20,6 +20,7 @@ import java.util.Optional;
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = "Filters arriving mail by this script, and by no other.")
 public record ActivateScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

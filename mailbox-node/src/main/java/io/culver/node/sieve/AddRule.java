@@ -28,6 +28,7 @@ import java.util.Optional;
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = {
             "Adds a rule behind the others, and prints its id.",
             "After a rule that files or discards a message, no later rule or script gets it."
@@ -70,7 +71,8 @@ public record AddRule(
             throw new MailException(
                     MailError.CANNOT, "this server forwards no mail: culver.lmtp.relay is not set");
         }
-        if (forward.isPresent()) {
+        // Any rule can hide mail from the user, or file it where others read it.
+        if (forward.isPresent() || on.caller().isByLink()) {
             on.topic()
                     .ownPassword()
                     .require(on.caller(), on.accounts().names().entry(account), presentPassword);

@@ -15,6 +15,7 @@ import io.culver.node.api.Right;
         name = "sieve deactivate",
         right = Right.CONTENT,
         users = true,
+        byLink = true,
         text = "Ends filtering. The scripts stay.")
 public record DeactivateScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account)

@@ -21,6 +21,7 @@ import java.util.Optional;
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = "Adds or replaces a script.")
 public record PutScript(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,

@@ -14,7 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Fails with {@code NO_SUCH_TARGET}, or as {@link SimpleFilters} does. */
-@Description(name = "filter remove", right = Right.CONTENT, users = true, text = "Removes a rule.")
+@Description(
+        name = "filter remove",
+        right = Right.CONTENT,
+        users = true,
+        byLink = true,
+        text = "Removes a rule.")
 public record RemoveRule(
         @Argument(label = "NAME", text = "The account's login name.") LoginName account,
         @Argument(label = "ID", text = "As filter list shows it.") String id)

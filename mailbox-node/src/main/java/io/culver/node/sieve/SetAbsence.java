@@ -26,6 +26,7 @@ import java.util.stream.Stream;
         right = Right.CONTENT,
         needs = Release.V0_2,
         users = true,
+        byLink = true,
         text = {
             "Switches the absence note on or off. Each sender gets it once in seven days.",
             "Subject and text stay if they are left out; the times do not."
@@ -86,6 +87,9 @@ public record SetAbsence(
                             addresses);
             if (note.isOn() && note.text().isBlank() && note.html().isEmpty()) {
                 throw SieveText.invalid("text", "the note needs a text");
+            }
+            if (note.isOn() && on.caller().isByLink()) {
+                filters.requireNoStoppedRules();
             }
             boolean isNothing =
                     before.equals(AbsenceNote.NONE)

@@ -50,6 +50,17 @@ final class SimpleFilters {
         return rules().orElseThrow(() -> edited(RULES));
     }
 
+    /**
+     * The absence note starts the rules, too, and the user may have stopped them as they forward.
+     */
+    void requireNoStoppedRules() {
+        if (!runs(RULES) && rules().filter(it -> !it.rules().isEmpty()).isPresent()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "this would start rules that are switched off: log in yourself");
+        }
+    }
+
     private static MailException edited(ScriptName name) {
         return new MailException(
                 MailError.CANNOT,

@@ -18,6 +18,7 @@ import io.culver.node.api.Right;
         users = true,
         limitsItself = true,
         atStandby = true,
+        byLink = true,
         text = {"Cancels a task. One that runs ends within seconds.", "What it has done stays."})
 public record CancelTask(@Argument(label = "NUMBER", text = VisibleTasks.NUMBER) long task)
         implements Operation<TaskTopic, Task> {

@@ -31,6 +31,8 @@ final class Run implements Continuation {
     /** Why it must stop. */
     enum Stop {
         CANCELLED,
+        /** Its caller has lost rights. */
+        REVOKED,
         /** The node stops. */
         RELEASED,
         /** Another node may have the task. */
@@ -55,6 +57,9 @@ final class Run implements Continuation {
 
     private volatile Optional<RawJson> point;
     private volatile boolean isContinued;
+
+    /** With the rights by which the present attempt runs. */
+    private volatile Caller runsFor = Caller.NOBODY;
 
     Run(
             TaskQueue.Entry entry,
@@ -107,6 +112,10 @@ final class Run implements Continuation {
             end(TaskState.DONE, Optional.empty());
         } else if (reason == null) {
             end(TaskState.FAILED, failure);
+        } else if (reason == Stop.REVOKED) {
+            var denied =
+                    TaskRow.Failure.of(MailError.PERMISSION_DENIED, "its caller has lost rights");
+            end(TaskState.FAILED, Optional.of(denied));
         } else if (reason == Stop.CANCELLED) {
             end(TaskState.CANCELLED, Optional.empty());
         } else {
@@ -173,6 +182,7 @@ final class Run implements Continuation {
                                         MailError.PERMISSION_DENIED,
                                         "its caller may no longer log in"));
         node.access().check(operation, caller);
+        runsFor = caller;
         latest = node.dispatcher().run(operation, caller, this, this::report);
     }
 
@@ -248,6 +258,19 @@ final class Run implements Continuation {
             stop(Stop.LOST);
         } else if (row.get().cancelRequested()) {
             stop(Stop.CANCELLED);
+        }
+    }
+
+    /** A task can run for days, so it stops when its caller's rights end. */
+    void checkRights() {
+        try {
+            if (node.callers().hasLostRights(runsFor)) {
+                stop(Stop.REVOKED);
+            }
+        } catch (MailException failure) {
+            log.atDebug()
+                    .setCause(failure)
+                    .log("Rights of a task not read; the next round retries");
         }
     }
 

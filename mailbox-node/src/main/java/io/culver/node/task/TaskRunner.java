@@ -123,6 +123,7 @@ final class TaskRunner implements AutoCloseable {
             runs.values().forEach(Run::checkClaim);
             heartbeats.renew(ofUsers());
             runs.values().forEach(Run::save);
+            runs.values().forEach(Run::checkRights);
         }
     }
 

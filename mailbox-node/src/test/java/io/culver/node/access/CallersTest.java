@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -42,7 +43,13 @@ class CallersTest {
             new Administrators(store.registry(), Peers.NONE, clock, random);
     private final ConsoleLogins logins =
             new ConsoleLogins(store.registry(), store.grants(), clock, random);
-    private final Callers callers = new Callers(administrators, logins, store.directory(), false);
+    private final Callers callers =
+            new Callers(
+                    administrators,
+                    logins,
+                    store.directory(),
+                    new NameForms(Optional.empty()),
+                    false);
 
     @Test
     void refusesATokenOfYesterday() {
@@ -59,7 +66,7 @@ class CallersTest {
     void refusesTokensThatWereReplacedOrChanged() {
         Secret first = add(PANEL, Optional.empty(), Optional.empty());
         String key = caller(first).key();
-        Secret second = administrators.renew(PANEL, Optional.empty());
+        Secret second = administrators.renew(PANEL, Optional.empty(), Chain.OPERATOR);
         String text = TextForms.format(second);
         assertEquals(key, caller(second).key());
 
@@ -74,7 +81,7 @@ class CallersTest {
         }
         assertTrue(refusal(Secret.of(text.replace("culver_a", "culver_c"))).contains("ended"));
 
-        assertTrue(administrators.remove(PANEL));
+        administrators.remove(administrators.find(PANEL).orElseThrow());
         var _ = add(PANEL, Optional.empty(), Optional.empty());
         assertEquals(Optional.empty(), callers.byKey(key));
     }
@@ -116,7 +123,8 @@ class CallersTest {
     }
 
     private Secret add(LoginName name, Optional<Instant> end, Optional<AccountId> account) {
-        return administrators.add(AddAdministrator.of(name, List.of(), false, false, end), account);
+        return administrators.add(
+                AddAdministrator.of(name, List.of(), false, false, end), account, Chain.OPERATOR);
     }
 
     private Secret logIn() {

@@ -130,6 +130,10 @@ public final class Visit {
         return caller.flatMap(ShowCaller.Shown::proof).orElse(Caller.Proof.PASSWORD);
     }
 
+    public boolean isByLink() {
+        return caller.filter(ShowCaller.Shown::byLink).isPresent();
+    }
+
     /** As {@link Backend#certificates}. */
     public Map<String, Duration> certificates() {
         return backend.certificates();

@@ -49,6 +49,12 @@ public record EventReceiver(
             }
         }
 
+        /** Reads the result of {@link #toString}. */
+        public static Name parse(String text) {
+            String[] parts = text.split("@", 2);
+            return new Name(parts[0], Stream.of(parts).skip(1).findAny().map(DomainName::new));
+        }
+
         @Override
         public String toString() {
             return domain.map(it -> value + "@" + it).orElse(value);
@@ -56,7 +62,7 @@ public record EventReceiver(
     }
 
     /**
-     * The administrator who added it.
+     * The administrator who added it, or has taken it over.
      *
      * @param key identifies them, also after their name was given to another
      */
@@ -96,6 +102,20 @@ public record EventReceiver(
     public EventReceiver removed() {
         return new EventReceiver(
                 name, number, kinds, address, key, added, true, owner, sharesPositions, formerKey);
+    }
+
+    public EventReceiver ownedBy(Optional<Owner> other) {
+        return new EventReceiver(
+                name,
+                number,
+                kinds,
+                address,
+                key,
+                added,
+                isRemoved,
+                other,
+                sharesPositions,
+                formerKey);
     }
 
     public EventReceiver withKey(Secret next, Instant endOfFormer) {

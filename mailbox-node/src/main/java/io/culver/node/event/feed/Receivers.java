@@ -150,12 +150,16 @@ public final class Receivers {
                 .orElseThrow();
     }
 
-    /** Returns once all nodes know of a change of this receiver. */
-    public void awaitNotice(EventReceiver receiver) {
+    private void announce(EventReceiver receiver) {
         if (receiver.sharesPositions() && receiver.name().domain().isPresent()) {
             stored.announce();
         }
         feeds.refresh();
+    }
+
+    /** Returns once all nodes know of a change of this receiver. */
+    public void awaitNotice(EventReceiver receiver) {
+        announce(receiver);
         try {
             if (!node.peers().equals(Peers.NONE)) {
                 Step.pause(0, () -> node.pause().forAbout(EventLimits.NOTICE_TIME));
@@ -176,6 +180,11 @@ public final class Receivers {
     /** The receivers of these domains, in the order of their names. */
     public List<EventReceiver> of(Set<DomainName> domains) {
         return stored.of(domains);
+    }
+
+    /** The names of a domain's receivers, also of those that are unreadable. */
+    public List<EventReceiver.Name> namesOf(DomainName domain) {
+        return stored.namesOf(domain);
     }
 
     public Optional<EventReceiver> find(EventReceiver.Name name) {
@@ -203,12 +212,27 @@ public final class Receivers {
         EventReceiver before = requireCalled(name);
         EventReceiver next =
                 before.withKey(newKey(), node.clock().instant().plus(EventLimits.FORMER_KEY_TIME));
+        replace(before, next);
+        awaitNotice(next);
+        return next.key();
+    }
+
+    /**
+     * Gives a receiver to another administrator, or to the operator. Other nodes notice within
+     * seconds.
+     */
+    public void setOwner(EventReceiver receiver, Optional<EventReceiver.Owner> owner) {
+        if (!receiver.owner().equals(owner)) {
+            replace(receiver, receiver.ownedBy(owner));
+            announce(receiver);
+        }
+    }
+
+    private void replace(EventReceiver before, EventReceiver next) {
         if (!stored.replace(before, next)) {
             throw new MailException(
                     MailError.UNAVAILABLE, "The receiver is being changed by others; try again");
         }
-        awaitNotice(next);
-        return next.key();
     }
 
     /** Stores why a call has failed. */

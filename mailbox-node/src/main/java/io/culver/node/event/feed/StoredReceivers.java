@@ -76,6 +76,15 @@ record StoredReceivers(Registry registry, StoredSecrets secrets) {
                 domains.stream());
     }
 
+    List<EventReceiver.Name> namesOf(DomainName domain) {
+        return Stream.concat(rows(OWN_ROWS).stream(), rows(section(Optional.of(domain))).stream())
+                .map(Row::name)
+                .filter(it -> it.endsWith("@" + domain))
+                .sorted()
+                .map(EventReceiver.Name::parse)
+                .toList();
+    }
+
     /** As {@link Receivers#page}. */
     List<EventReceiver> page(boolean isFirst, List<DomainName> domains) {
         return sorted(isFirst ? common().receivers.stream() : Stream.of(), domains.stream());

@@ -1,0 +1,68 @@
+package io.culver.node.event;
+
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.culver.model.DomainName;
+import io.culver.node.api.Caller;
+import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.event.feed.EventCaller;
+import io.culver.node.event.feed.EventLimits;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Lets a receiver be called only while its owner has the right to its events. Thread-safe. */
+public final class ReceiverOwners {
+    /** Knows the administrators. */
+    public interface Source {
+        /** Absent for the operator. */
+        Optional<EventReceiver.Owner> ownerFor(Caller caller);
+
+        /** Until when the owner may read the mail of a domain, or of all domains. */
+        Instant end(EventReceiver.Owner owner, Optional<DomainName> domain);
+    }
+
+    private record Question(EventReceiver.Owner owner, Optional<DomainName> domain) {}
+
+    private final Clock clock;
+    private final LoadingCache<Question, Instant> ends;
+    private volatile Optional<Source> source = Optional.empty();
+
+    ReceiverOwners(Clock clock) {
+        this.clock = clock;
+        ends =
+                Caffeine.newBuilder()
+                        .expireAfterWrite(EventLimits.BETWEEN_READS)
+                        .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis()))
+                        .executor(Runnable::run)
+                        .build(it -> source.orElseThrow().end(it.owner, it.domain));
+    }
+
+    /** To be called before the node serves. */
+    public void askAt(Source administrators) {
+        source = Optional.of(administrators);
+    }
+
+    /** Makes a change of rights hold at once on this node. The others follow within seconds. */
+    public void readAgain() {
+        ends.invalidateAll();
+    }
+
+    Optional<EventReceiver.Owner> ownerFor(Caller caller) {
+        return source.flatMap(it -> it.ownerFor(caller));
+    }
+
+    /** Why the receiver must not be called. Its events wait, as if it had refused them. */
+    Optional<EventCaller.Refusal> refusal(EventReceiver receiver) {
+        return receiver.owner()
+                .filter(it ->
+                        !clock.instant()
+                                .isBefore(ends.get(new Question(it, receiver.name().domain()))))
+                .map(_ ->
+                        new EventCaller.Refusal(
+                                "the rights of its owner have ended: remove it, or take it over by receiver renew",
+                                Duration.ZERO));
+    }
+}
