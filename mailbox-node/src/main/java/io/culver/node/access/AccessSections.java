@@ -16,9 +16,12 @@ public final class AccessSections {
             new Section(
                     "administrator",
                     "login name",
-                    "rights, domains, end, SHA-256 of the token",
+                    "rights, domains, end, maker, SHA-256 of the token",
                     new Bound("all administrators", "those that were removed"),
-                    Fate.ofInstallation(SHIPPED, Erasure.byTopic("by `administrator remove`")));
+                    Fate.ofInstallation(
+                            SHIPPED,
+                            Erasure.byTopic(
+                                    "by `administrator remove`, or with their last domain; support with its account")));
 
     static final Section LINKED_ACCOUNTS =
             new Section(
@@ -26,7 +29,10 @@ public final class AccessSections {
                     Section.ACCOUNT_ID,
                     "the account's role as an administrator or as support",
                     Bound.readByName("all administrators at most"),
-                    Fate.ofAccount(SHIPPED, DROPPED, Erasure.WITH_MAIL));
+                    Fate.ofAccount(
+                            SHIPPED,
+                            DROPPED,
+                            Erasure.byTopic("with the mail; support at the deletion")));
 
     static final Section ADMINISTRATORS_OF =
             new Section(

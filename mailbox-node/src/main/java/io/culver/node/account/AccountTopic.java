@@ -16,6 +16,7 @@ import io.culver.node.access.OwnPassword;
 import io.culver.node.api.Commands;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
+import io.culver.node.event.feed.LostEvents;
 import io.culver.node.expiry.MailExpiry;
 import io.culver.node.listing.People;
 import io.culver.node.transfer.StoredSources;
@@ -38,6 +39,7 @@ public record AccountTopic(
         Passwords passwords,
         ActingUsers actingUsers,
         StoreCopy copy,
+        LostEvents lostEvents,
         FrontEndSessions frontEnds,
         Executor threads,
         Access access,
@@ -93,6 +95,7 @@ public record AccountTopic(
                 core.accounts().passwords(),
                 core.accounts().actingUsers(),
                 core.copy(),
+                new LostEvents(core.accounts().store().registry(), core.node().clock()),
                 core.watches().sessions(),
                 core.threads(),
                 access.access(),

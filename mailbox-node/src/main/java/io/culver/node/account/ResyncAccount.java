@@ -79,6 +79,9 @@ public record ResyncAccount(
         }
         Resynced result = new ResyncWalk(on, audit(), progress).run();
         if (on.caller().rights().contains(Right.SYSTEM)) {
+            if (on.topic().copy().since().isEmpty()) { // restored by other means than Culver's
+                on.topic().lostEvents().record();
+            }
             on.topic().copy().declareOriginal();
         }
         return result;

@@ -20,6 +20,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
+import io.culver.node.event.feed.LostEvents;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.node.transfer.move.AccountReader;
 import io.culver.storage.catalogue.Catalogue;
@@ -99,6 +100,7 @@ public final class RestoredStore {
     public void repairAll(DeletionsMeanwhile deletions, Runnable opened, Listener out) {
         labels.markAsCopy();
         new StoreCopy(accounts.registry(), clock).mark();
+        new LostEvents(accounts.registry(), clock).record();
         rows.claimNames();
         deletions.ended().forEach(this::keepDeleted);
         List<Deletion> deleted = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.store.Store;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.node.event.feed.LostEvents;
 import io.culver.storage.LostChanges;
 import io.culver.storage.UnusableStoreException;
 import java.time.Clock;
@@ -73,6 +74,7 @@ public record StoreStart(Store store, Executor threads, Clock clock, RandomGener
             StoreCopy.of(store, clock).mark();
             new RestoredLabels(store, clock.instant()).markAsCopy();
         }
+        new LostEvents(store.accounts().registry(), clock).record();
         RestoreMarks.Restore restore = marks.begin(clock.instant(), random);
         AccountDirectory directory = store.accounts().directory();
         // After a recovery, only a pass can tell the operator since when mail is lost.

@@ -20,8 +20,10 @@ import io.culver.node.api.Right;
 import io.culver.node.api.Table;
 import io.culver.node.api.TextForms;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,6 +38,11 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
 
     /** 10,000 lines. */
     private static final int PAGES = 400;
+
+    /** Lines name people, who may have been erased since. */
+    private static final Duration KEPT = Duration.ofDays(90);
+
+    private static final int DOMAINS_AT_ONCE = 200;
 
     /** Calls that change nothing of interest. */
     private static final Pattern LEFT_OUT =
@@ -57,6 +64,9 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
             Optional<LoginName> other,
             Optional<GroupName> group,
             Optional<MailError> error) {}
+
+    /** What is left of a line that has expired. */
+    public record Expired(Instant time, String action) implements Journal.Remnant {}
 
     /** Does not fail: the audit log has the call anyway. */
     public void record(Operation<?, ?> operation, Caller caller, Optional<MailError> error) {
@@ -100,6 +110,29 @@ public record DomainAudit(Registry registry, HostedDomains domains, Clock clock)
             return Optional.of(text).filter(it -> !it.isEmpty()).map(LoginName::new);
         } catch (IllegalArgumentException _) {
             return Optional.empty(); // such as a receiver
+        }
+    }
+
+    /** Deletes the old lines of all domains, and calls {@code between} before each domain. */
+    public void expireAll(Runnable between) {
+        List<DomainName> some = domains.names("", DOMAINS_AT_ONCE);
+        while (!some.isEmpty()) {
+            for (DomainName domain : some) {
+                between.run();
+                expire(domain);
+            }
+            some = domains.names(some.getLast().value(), DOMAINS_AT_ONCE);
+        }
+    }
+
+    private void expire(DomainName domain) {
+        try {
+            journal(domain).expire(clock.instant().minus(KEPT), Expired.class);
+        } catch (MailException failure) {
+            log.atInfo()
+                    .addKeyValue("domain", domain)
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("Old audit lines not deleted; the next round retries");
         }
     }
 

@@ -22,8 +22,8 @@ public final class DomainSections {
             new Section(
                     "domain-audit @DOMAIN",
                     "page",
-                    "the journal of what administrators have changed",
-                    Bound.readByName("401, as a ring"),
+                    "the journal of what administrators have changed in 90 days",
+                    new Bound("401, as a ring", "a 25th of the lines that have expired"),
                     Fate.ofDomain(SHIPPED, Erasure.WITH_DOMAIN).onRename("old name"));
 
     public static final List<Section> ALL = List.of(BRAND, AUDIT);

@@ -3,14 +3,19 @@ package io.culver.node.domain;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
+import io.culver.mailbox.peer.StoreCopy;
+import io.culver.mailbox.round.Pass;
+import io.culver.mailbox.round.Round;
 import io.culver.model.QuotaLimits;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Administrators;
 import io.culver.node.access.Dismissals;
 import io.culver.node.api.Commands;
+import io.culver.node.api.Journal;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -24,8 +29,12 @@ public record DomainTopic(
         Brands brands,
         DomainAudit audit,
         StoredFiles files,
+        StoreCopy copy,
         boolean hasSingleSignOn)
         implements Topic {
+    /** How soon a node notices that it has become the one that deletes old lines. */
+    private static final Duration BETWEEN_CHECKS = Duration.ofMinutes(5);
+
     public static final Commands<DomainTopic> COMMANDS =
             new Commands<>(
                     List.of(
@@ -52,6 +61,20 @@ public record DomainTopic(
                 new Brands(registry),
                 new DomainAudit(registry, core.accounts().domains(), core.node().clock()),
                 files,
+                core.copy(),
                 access.codeFlow().isPresent());
+    }
+
+    @Override
+    public List<Round> rounds() {
+        return List.of(Round.every(Journal.BETWEEN_EXPIRIES, "old-audit-lines", this::expire));
+    }
+
+    private void expire(Pass pass) {
+        if (pass.leads() && !copy.isHeld()) {
+            audit.expireAll(pass::giveWay);
+        } else {
+            pass.nextAfter(BETWEEN_CHECKS);
+        }
     }
 }

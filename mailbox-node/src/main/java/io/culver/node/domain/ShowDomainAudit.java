@@ -23,7 +23,7 @@ import java.util.stream.Stream;
         right = Right.ACCOUNTS,
         reads = true,
         text =
-                "Lists the last 10,000 changes that administrators and the operator have made in a domain, newest first.")
+                "Lists the last 10,000 changes that administrators and the operator have made in a domain within 90 days, newest first.")
 public record ShowDomainAudit(
         @Argument(label = "DOMAIN", text = "The domain, such as example.org.") DomainName domain,
         @Argument(isInCommand = false, text = Paged.AFTER) Optional<String> after,

@@ -1,9 +1,11 @@
 package io.culver.node.event;
 
 import io.culver.accounts.store.NameList;
+import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.DomainName;
 import io.culver.model.MailException;
+import io.culver.node.api.Journal;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventCaller;
@@ -17,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,7 +87,7 @@ public final class DirectoryCalls {
     /** The number of events that wait for a receiver with an address. */
     long waiting(EventReceiver receiver) {
         return EventKind.needJournal(receiver.kinds()) && receiver.address().isPresent()
-                ? events.journal(receiver).head().last() - sent(receiver)
+                ? events.journal(receiver).head().countAfter(sent(receiver))
                 : 0;
     }
 
@@ -101,34 +103,45 @@ public final class DirectoryCalls {
                 .orElse(0L);
     }
 
-    Round round() {
-        return Round.every(
-                EventLimits.LONGEST_PAUSE,
-                "journals",
-                pass -> {
-                    if (pass.leads() && !node.copy().isHeld()) {
-                        resumeAll(pass::giveWay);
+    List<Round> rounds() {
+        return List.of(
+                Round.every(
+                        EventLimits.LONGEST_PAUSE, "journals", pass -> lead(pass, this::resumeAll)),
+                Round.every(
+                        Journal.BETWEEN_EXPIRIES,
+                        "old-events",
+                        pass -> lead(pass, this::expireAll)));
+    }
+
+    private void lead(Pass pass, Consumer<Runnable> work) {
+        if (pass.leads() && !node.copy().isHeld()) {
+            work.accept(pass::giveWay);
+        } else {
+            pass.nextAfter(EventLimits.LONGEST_PAUSE); // this node may lead by then
+        }
+    }
+
+    void resumeAll(Runnable between) {
+        forEach(
+                between,
+                receiver -> {
+                    events.settleAbandoned(receiver);
+                    if (waiting(receiver) > 0) {
+                        wake(receiver.name());
                     }
                 });
     }
 
-    void resumeAll(Runnable between) {
+    void expireAll(Runnable between) {
+        forEach(between, events::expire);
+    }
+
+    private void forEach(Runnable between, Consumer<EventReceiver> work) {
         listed.after("")
-                .map(it -> it.split("@", 2))
-                .map(it ->
-                        new EventReceiver.Name(
-                                it[0], Stream.of(it).skip(1).findAny().map(DomainName::new)))
                 .forEach(name -> {
                     between.run();
                     try {
-                        receivers
-                                .find(name)
-                                .ifPresent(it -> {
-                                    events.settleAbandoned(it);
-                                    if (waiting(it) > 0) {
-                                        wake(name);
-                                    }
-                                });
+                        receivers.find(EventReceiver.Name.parse(name)).ifPresent(work);
                     } catch (MailException failure) {
                         log.atDebug()
                                 .setCause(failure)

@@ -41,6 +41,10 @@ public record DirectoryEvent(
         CANCELLED
     }
 
+    /** What is left of an event that has expired. */
+    public record Expired(String id, long number, EventKind kind, Change change, Instant time)
+            implements Journal.Remnant {}
+
     static DirectoryEvent of(Journal.Numbered stored) {
         DirectoryEvent it = RecordJson.readResult(DirectoryEvent.class, stored.entry().text());
         return new DirectoryEvent(

@@ -19,6 +19,7 @@ import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventEnvironment;
 import io.culver.node.event.feed.EventSections;
 import io.culver.node.event.feed.Feeds;
+import io.culver.node.event.feed.LostEvents;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -48,11 +49,15 @@ public final class DirectoryEvents implements DirectoryWatcher {
     /** The last 100,000 events of a receiver are kept. */
     private static final int PAGES = 4_000;
 
+    /** Events name people, who may have been erased since. */
+    static final Duration KEPT = Duration.ofDays(30);
+
     /** After this time, the node that has stored an intent counts as dead. */
     static final Duration ABANDONED = Duration.ofMinutes(2);
 
     private final EventEnvironment node;
     private final Feeds feeds;
+    private final LostEvents lost;
     private final AccountDirectory directory;
 
     /** Writers of one node take turns, as they would only overtake each other. */
@@ -78,6 +83,7 @@ public final class DirectoryEvents implements DirectoryWatcher {
     DirectoryEvents(EventEnvironment node, Feeds feeds, AccountDirectory directory) {
         this.node = node;
         this.feeds = feeds;
+        this.lost = new LostEvents(node.registry(), node.clock());
         this.directory = directory;
     }
 
@@ -202,8 +208,9 @@ public final class DirectoryEvents implements DirectoryWatcher {
 
     private void settle(EventReceiver receiver, RawJson entry, boolean isMade) {
         try {
+            long floor = lost.floor(receiver);
             synchronized (turns.get(receiver.number())) {
-                journal(receiver).settle(entry, isMade);
+                journal(receiver).settle(entry, isMade, floor);
             }
             listener.accept(receiver.name());
         } catch (MailException failure) {
@@ -219,6 +226,10 @@ public final class DirectoryEvents implements DirectoryWatcher {
                 settle(receiver, entry, isTrue(it));
             }
         }
+    }
+
+    void expire(EventReceiver receiver) {
+        journal(receiver).expire(now().minus(KEPT), DirectoryEvent.Expired.class);
     }
 
     private boolean isTrue(DirectoryEvent event) {

@@ -136,7 +136,7 @@ public record EventTopic(
 
     @Override
     public List<Round> rounds() {
-        return Stream.concat(feeds.rounds().stream(), Stream.of(calls.round())).toList();
+        return Stream.concat(feeds.rounds().stream(), calls.rounds().stream()).toList();
     }
 
     @Override

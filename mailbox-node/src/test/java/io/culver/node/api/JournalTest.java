@@ -43,7 +43,7 @@ class JournalTest {
                     .forEach(it ->
                             threads.execute(() -> {
                                 journal.intend(entry(it));
-                                journal.settle(entry(it), it % 2 == 0);
+                                journal.settle(entry(it), it % 2 == 0, 0);
                             }));
         }
         assertEquals(

@@ -56,9 +56,10 @@ public final class EventSections {
                     "journal-pages RECEIVER",
                     "page",
                     "the journal of events of accounts and tasks",
-                    Bound.readByName("4,001, as a ring"),
-                    Fate.ofDomain(SHIPPED, Erasure.byTopic("with the receiver"))
-                            .onRename("old name"));
+                    new Bound("4,001, as a ring", "a 25th of the events that have expired"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("after 30 days, or with the receiver"))
+                            .onRename("old name")
+                            .inNewLife("numbers skip"));
 
     public static final Section SENT =
             new Section(
@@ -78,6 +79,14 @@ public final class EventSections {
                             "those that were removed"),
                     Fate.ofDomain(SHIPPED, Erasure.byTopic("with the receiver")));
 
+    public static final Section LOSS =
+            new Section(
+                    "journal-loss",
+                    "fixed",
+                    "when the store last lost changes, after which journals skip numbers",
+                    Bound.readByName("1"),
+                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY).inNewLife("written anew"));
+
     public static final List<Section> ALL =
             List.of(
                     EARLIER_RECEIVERS,
@@ -87,7 +96,8 @@ public final class EventSections {
                     ERRORS,
                     JOURNAL,
                     SENT,
-                    JOURNALS);
+                    JOURNALS,
+                    LOSS);
 
     private EventSections() {}
 }

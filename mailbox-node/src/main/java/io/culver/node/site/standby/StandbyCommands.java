@@ -10,6 +10,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.api.TextForms;
+import io.culver.node.event.feed.LostEvents;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
@@ -211,6 +212,7 @@ public record StandbyCommands(StandbyNode node) {
                         node.now(),
                         node.rows().completeness().time().filter(_ -> before.role().isStandby()),
                         renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
+        new LostEvents(node.here().plainAccounts().registry(), node.core().node().clock()).record();
         return site().update(site -> inNextTerm(site, before.role()).with(promotion));
     }
 
