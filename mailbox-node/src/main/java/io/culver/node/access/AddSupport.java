@@ -20,6 +20,7 @@ import java.util.Set;
         name = "support add",
         right = Right.ACCOUNTS,
         needs = Release.V0_3,
+        givesNoAccess = true,
         text = {
             "Lets the user of an account help the users of a domain in the console.",
             "The caller needs the rights sessions and mail, too. The appointed user gets no token.",

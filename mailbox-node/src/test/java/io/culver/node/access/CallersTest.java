@@ -44,12 +44,7 @@ class CallersTest {
     private final ConsoleLogins logins =
             new ConsoleLogins(store.registry(), store.grants(), clock, random);
     private final Callers callers =
-            new Callers(
-                    administrators,
-                    logins,
-                    store.directory(),
-                    new NameForms(Optional.empty()),
-                    false);
+            new Callers(administrators, logins, store.directory(), new NameForms(""), false);
 
     @Test
     void refusesATokenOfYesterday() {

@@ -473,6 +473,13 @@ class StandbyRulesTest {
                         .renews());
         standby.asStandby.setPaused(true);
         var _ = standby.asStandby.force(true);
+        assertTrue(
+                standby.node
+                        .here()
+                        .plainAccounts()
+                        .registry()
+                        .find("journal-loss", "last")
+                        .isPresent());
         assertNotEquals(
                 inbox.uidValidity(),
                 standby.state(ADA).requireMailbox(MailboxName.INBOX).uidValidity());

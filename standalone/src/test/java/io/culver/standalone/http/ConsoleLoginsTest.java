@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.model.Secret;
+import io.culver.node.access.UseLoginLink;
+import io.culver.node.api.TextForms;
 import io.culver.standalone.console.LateClock;
 import io.culver.testkit.imap.ImapClient;
 import java.io.IOException;
@@ -14,12 +17,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Links, recovery codes, locking others out, and the second factor of administrators. */
 @Tag("slow")
@@ -102,18 +108,91 @@ class ConsoleLoginsTest {
                 "Link for a login made",
                 "by the administrator panel",
                 "Logged in by a link");
-        assertEquals(
-                200, browser.post("/app-passwords/add", "name", "One", "access", "full").status());
+        assertSays(
+                browser.post("/app-passwords/add", "name", "One", "access", "full"),
+                "A link gives no lasting access");
 
         String late = link(ada);
         clock.lag(Duration.ofMinutes(-6));
         assertRefused(late);
-        assertSays(
-                browser.post("/app-passwords/add", "name", "Two", "access", "full"),
-                "needs a new login first");
+
         browser.post(link(bob));
         assertEquals(
                 400, browser.post("/app-passwords/add", "name", "One", "access", "full").status());
+    }
+
+    private String logInByLink(String maker, String account) {
+        String link =
+                api.call(maker, "account login-link", "account", account).ok().get("link").asText();
+        return TextForms.format(
+                api.run(new UseLoginLink(Secret.of(link.replaceFirst(".*=", "")))).token());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    account/app-password/add     | ,"name":"x"
+                    account/password             | ,"password":"a long new secret"
+                    account/consent/give         | ''
+                    second-factor/remove         | ''
+                    second-factor/recovery-codes | ''
+                    second-factor/confirm        | ,"seed":"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ","code":"123456"
+                    mailbox/share                | ,"mailbox":"INBOX","with":"x@a.example","rights":"lr"
+                    mailbox/share                | ,"mailbox":"INBOX","with":"-x@a.example","rights":""
+                    mailbox/create               | ,"mailbox":"New"
+                    filter/add                   | ,"field":"from","match":"contains","value":"x","discard":true
+                    sieve/put                    | ,"name":"x","script":"discard;"
+                    sieve/activate               | ,"name":"x"
+                    """)
+    void aLinkGivesNoLastingAccess(String route, String arguments) {
+        for (String hash : List.of("*", ServedApi.HASH)) {
+            String user = add(UUID.randomUUID() + "@a.example", hash);
+            String answer =
+                    api.post(
+                                    logInByLink(panel, user),
+                                    route,
+                                    "{\"account\":\"%s\"%s}".formatted(user, arguments))
+                            .body();
+            assertTrue(
+                    answer.matches(
+                            "(?s).*(log in anew|log in yourself|presentPassword: missing|another system has).*"),
+                    answer);
+        }
+    }
+
+    @Test
+    void aLoginByALinkStartsNoStoppedRulesAndEndsWithItsMaker() {
+        String cy = add("cy@a.example", ServedApi.HASH);
+        String maker =
+                api.call(root, "administrator add", "name", "maker", "rights", List.of("links"))
+                        .ok()
+                        .get("token")
+                        .asText();
+        String login = logInByLink(maker, cy);
+        api.call(login, "absence set", "account", cy, "state", "on", "text", "Away").ok();
+        api.call(
+                        login,
+                        "filter add",
+                        "account",
+                        cy,
+                        "field",
+                        "from",
+                        "match",
+                        "contains",
+                        "value",
+                        "x",
+                        "discard",
+                        true,
+                        "presentPassword",
+                        ServedApi.PASSWORD)
+                .ok();
+        api.call(login, "sieve deactivate", "account", cy).ok();
+        assertEquals(403, api.call(login, "absence set", "account", cy, "state", "on").status());
+
+        api.call(root, "administrator remove", "name", "maker").ok();
+        assertEquals(401, api.call(login, "caller show").status());
     }
 
     @Test
