@@ -3,13 +3,14 @@ package io.culver.node.access;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.directory.AccessChange;
-import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.source.oidc.CodeFlow;
 import io.culver.accounts.store.AccountStore;
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.round.Round;
+import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.ThrottleLimits;
@@ -39,6 +40,7 @@ public record AccessTopic(
         ConsoleConfig config,
         EventTopic events,
         Peers peers,
+        StoreCopy copy,
         Clock clock)
         implements Topic {
     public static final Commands<AccessTopic> COMMANDS =
@@ -120,32 +122,32 @@ public record AccessTopic(
                         config,
                         events,
                         core.node().peers(),
+                        core.copy(),
                         clock);
-        topic.followDeletions(accounts.accounts(), core.copy());
+        accounts.accounts().onAccessChange(topic::accessChanged);
         return topic;
+    }
+
+    private void accessChanged(AccountId account, AccessChange change) {
+        if (change == AccessChange.DELETED) {
+            logins.forget(account.toString());
+            links.forget(account);
+            if (!copy.isHeld()) {
+                appointments.end(account);
+            }
+        }
     }
 
     /**
      * A standby leaves administrators as its primary has them: it also erases accounts to copy them
      * anew.
      */
-    private void followDeletions(Accounts accounts, StoreCopy copy) {
-        accounts.onAccessChange((account, change) -> {
-            if (change == AccessChange.DELETED) {
-                logins.forget(account.toString());
-                links.forget(account);
-                if (!copy.isHeld()) {
-                    appointments.end(account);
-                }
-            }
-        });
-        accounts.deletion()
-                .onErase(account -> {
-                    if (!copy.isHeld()) {
-                        appointments.end(account);
-                        dismissals.unlink(account);
-                    }
-                });
+    @Override
+    public void erase(DirectoryEntry entry) {
+        if (!copy.isHeld()) {
+            appointments.end(entry.account());
+            dismissals.unlink(entry.account());
+        }
     }
 
     CodeFlow requireCodeFlow() {
