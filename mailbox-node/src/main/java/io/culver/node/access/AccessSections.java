@@ -19,9 +19,7 @@ public final class AccessSections {
                     "rights, domains, end, maker, SHA-256 of the token",
                     new Bound("all administrators", "those that were removed"),
                     Fate.ofInstallation(
-                            SHIPPED,
-                            Erasure.byTopic(
-                                    "by `administrator remove`, or with their last domain; support with its account")));
+                            SHIPPED, Erasure.byTopic("when removed; support with its account")));
 
     static final Section LINKED_ACCOUNTS =
             new Section(

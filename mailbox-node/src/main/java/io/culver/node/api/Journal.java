@@ -130,13 +130,9 @@ public record Journal(Table<Page> rows, int pages) {
             return new Page(head.before, with(head.entries, entry), intents, head.gaps);
         }
         var closed = new Page(head.before, head.entries, List.of(), List.of());
-        var _ =
-                rows.update(
-                        slot(head.before),
-                        row ->
-                                Optional.of(
-                                        row.filter(it -> it.last() > closed.last())
-                                                .orElse(closed)));
+        UnaryOperator<Optional<Page>> later =
+                row -> row.filter(it -> it.last() > closed.last()).or(() -> Optional.of(closed));
+        var _ = rows.update(slot(head.before), later);
         if (!skips) {
             return new Page(head.last(), List.of(entry), intents, head.gaps);
         }

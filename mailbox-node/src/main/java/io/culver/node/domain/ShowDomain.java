@@ -50,7 +50,7 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
         return new Shown(
                 Domain.of(domain, ledger, on),
                 on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
-                on.topic().receivers().of(Set.of(domain)).stream()
+                on.topic().events().receivers().of(Set.of(domain)).stream()
                         .map(EventReceiver::name)
                         .map(EventReceiver.Name::value)
                         .toList(),

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.credential.OneTimeCode;
 import io.culver.model.Secret;
 import io.culver.node.access.UseLoginLink;
 import io.culver.node.api.TextForms;
@@ -138,7 +139,7 @@ class ConsoleLoginsTest {
                     account/consent/give         | ''
                     second-factor/remove         | ''
                     second-factor/recovery-codes | ''
-                    second-factor/confirm        | ,"seed":"GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ","code":"123456"
+                    second-factor/confirm        | ,"seed":"SEED","code":"CODE"
                     mailbox/share                | ,"mailbox":"INBOX","with":"x@a.example","rights":"lr"
                     mailbox/share                | ,"mailbox":"INBOX","with":"-x@a.example","rights":""
                     mailbox/create               | ,"mailbox":"New"
@@ -146,9 +147,15 @@ class ConsoleLoginsTest {
                     sieve/put                    | ,"name":"x","script":"discard;"
                     sieve/activate               | ,"name":"x"
                     """)
-    void aLinkGivesNoLastingAccess(String route, String arguments) {
+    void aLinkGivesNoLastingAccess(String route, String template) {
+        String seed = "GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ";
+        String code = OneTimeCode.at(OneTimeCode.parseSeed(seed), clock.instant());
+        String arguments = template.replace("SEED", seed).replace("CODE", code);
         for (String hash : List.of("*", ServedApi.HASH)) {
             String user = add(UUID.randomUUID() + "@a.example", hash);
+            if (route.endsWith("remove")) {
+                api.call(root, "account second-factor", "account", user, "state", "on").ok();
+            }
             String answer =
                     api.post(
                                     logInByLink(panel, user),
