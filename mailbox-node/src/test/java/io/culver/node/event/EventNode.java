@@ -56,6 +56,7 @@ import io.culver.node.api.TextForms;
 import io.culver.node.event.codec.ReceiverCodec;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
+import io.culver.node.trail.TrailTopic;
 import io.culver.testkit.net.WebhookServer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.trace.TracerProvider;
@@ -113,6 +114,7 @@ final class EventNode implements AutoCloseable {
                         service,
                         topic,
                         _ -> false,
+                        TrailTopic.of(service, () -> true).trail(),
                         ThrottleLimits.STANDARD,
                         ConsoleConfig.STANDARD);
         dispatcher =
