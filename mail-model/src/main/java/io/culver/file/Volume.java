@@ -37,6 +37,11 @@ public record Volume(File directory, long size) {
      * the reserve, so that the last mail that was accepted can be searched.
      */
     public boolean hasRoomBesideStore() {
-        return free() >= reserve() / 4 * 3;
+        return roomBesideStore() >= 0;
+    }
+
+    /** The octets by which such files may grow. Can be negative. */
+    public long roomBesideStore() {
+        return free() - reserve() / 4 * 3;
     }
 }

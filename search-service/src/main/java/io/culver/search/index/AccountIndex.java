@@ -127,7 +127,7 @@ public final class AccountIndex implements Closeable {
         var config =
                 new IndexWriterConfig()
                         .setCodec(MailCodec.get())
-                        .setMergePolicy(segments)
+                        .setMergePolicy(new FittingMerges(segments, settings::room))
                         .setRAMBufferSizeMB(settings.ramBuffer().octets() / 1048576.0)
                         .setMergeScheduler(merges)
                         // By default a query waits for merges of new segments, up to half a second.

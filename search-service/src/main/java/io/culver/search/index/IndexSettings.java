@@ -1,5 +1,6 @@
 package io.culver.search.index;
 
+import io.culver.file.Volume;
 import io.culver.model.DataSize;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,5 +65,12 @@ public record IndexSettings(
     /** How many tasks that need this much heap may run at once: from one to {@code most}. */
     public int fitting(DataSize each, int most) {
         return Math.clamp(heap.octets() / each.octets(), 1, most);
+    }
+
+    /**
+     * The octets by which indexes may grow beside a store. A node that evicts makes room instead.
+     */
+    long room() {
+        return evicts ? Long.MAX_VALUE : Volume.of(root).roomBesideStore();
     }
 }
