@@ -2,6 +2,7 @@ package io.culver.imap.netty;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -36,6 +37,8 @@ public record CertificateFiles(Path chain, Path key) {
                 for (Path file : files) {
                     ofKey(file).or(() -> ofLoneChain(file)).ifPresent(found::add);
                 }
+            } catch (AccessDeniedException _) {
+                unreadable.accept("cannot read the directory " + path + ": no permission");
             } catch (IOException | UncheckedIOException e) {
                 unreadable.accept("cannot read the directory " + path + ": " + e);
             }

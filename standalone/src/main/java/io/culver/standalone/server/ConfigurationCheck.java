@@ -104,7 +104,7 @@ public final class ConfigurationCheck {
         if (usesThem && !directory.isEmpty() && Files.isDirectory(Path.of(directory))) {
             List<String> failures = Certificates.failuresIn(Path.of(directory));
             if (!failures.isEmpty()) {
-                throw new ConfigurationException(String.join("\n", failures));
+                throw new ConfigurationException(String.join("; ", failures));
             }
         }
     }
