@@ -25,7 +25,7 @@ public final class Outage {
                     .addKeyValue("system", system)
                     .setCause(cause)
                     .log(
-                            "Identity source does not respond; logins that need it fail, and mail for new users waits");
+                            "Identity source does not respond; logins and lookups that need it fail for now");
         }
     }
 
