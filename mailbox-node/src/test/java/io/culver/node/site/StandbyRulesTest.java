@@ -43,6 +43,8 @@ import io.culver.node.site.store.Completeness;
 import io.culver.node.site.store.LeftOut;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -57,7 +59,6 @@ import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -218,7 +219,7 @@ class StandbyRulesTest {
     }
 
     @Test
-    @Tag("slow")
+    @Proof(group = ProofGroup.STANDBY, minutes = 3)
     void dropsNoHistoryForAFlood() {
         Instant before = clock.instant();
         advance(Duration.ofSeconds(1));
