@@ -99,7 +99,7 @@ public final class MailboxNode implements AutoCloseable {
                                             it.settings.outside(),
                                             it.walks.accounts().jobs(),
                                             it.history.trail())),
-                    topic(GroupTopic.COMMANDS, it -> GroupTopic.of(it.core, it.access.access())),
+                    topic(GroupTopic.COMMANDS, it -> it.groups),
                     topic(LoginTopic.COMMANDS, it -> LoginTopic.of(it.core, it.access)),
                     topic(MailboxTopic.COMMANDS, it -> MailboxTopic.of(it.core, it.access)),
                     topic(SieveTopic.COMMANDS, MailboxNode::newSieveTopic),
@@ -147,6 +147,7 @@ public final class MailboxNode implements AutoCloseable {
     private final ListingTopic listing;
     private final TransferTopic transfers;
     private final SiteTopic sites;
+    private final GroupTopic groups;
     private final DomainTopic domains;
     private final List<Topic> topics = new ArrayList<>();
     private final AtomicBoolean isStopped = new AtomicBoolean();
@@ -202,7 +203,8 @@ public final class MailboxNode implements AutoCloseable {
                         settings.console());
         files = FileTopic.of(core);
         tasks = TaskTopic.of(core, access, files.files(), dispatcher, process.data());
-        domains = DomainTopic.of(core, access, files.files());
+        groups = GroupTopic.of(core, access.access());
+        domains = DomainTopic.of(core, access, files.files(), groups.index(), declaredRows());
         past = PastTopic.of(core, access, consent);
         expiry = ExpiryTopic.of(core, settings.standardExpiry());
         listing = ListingTopic.of(core, access, walks.accounts().jobs());
@@ -315,6 +317,10 @@ public final class MailboxNode implements AutoCloseable {
 
     public TaskTopic tasks() {
         return tasks;
+    }
+
+    public DomainTopic domains() {
+        return domains;
     }
 
     public SiteTopic sites() {

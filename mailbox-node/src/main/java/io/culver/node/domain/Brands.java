@@ -7,7 +7,6 @@ import io.culver.model.MailException;
 import io.culver.node.api.Table;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -87,10 +86,6 @@ public record Brands(Registry registry) {
 
     void setLogo(DomainName domain, Optional<Logo> logo) {
         var _ = table(domain, Logo.class).update(LOGO, _ -> logo);
-    }
-
-    void delete(DomainName domain) {
-        List.of(BRAND, LOGO).forEach(table(domain, Brand.class)::delete);
     }
 
     private <T extends Record> Table<T> table(DomainName domain, Class<T> type) {

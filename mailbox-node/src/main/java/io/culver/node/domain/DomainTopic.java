@@ -9,12 +9,14 @@ import io.culver.mailbox.round.Round;
 import io.culver.model.QuotaLimits;
 import io.culver.node.access.AccessTopic;
 import io.culver.node.access.Administrators;
-import io.culver.node.access.Dismissals;
 import io.culver.node.api.Commands;
 import io.culver.node.api.Journal;
+import io.culver.node.api.ListIndex;
 import io.culver.node.api.StoredFiles;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
+import io.culver.node.mailbox.MailboxTopic;
+import io.culver.node.record.DeclaredRows;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,8 @@ public record DomainTopic(
         HostedDomains domains,
         QuotaLimits standardQuota,
         Administrators administrators,
-        Dismissals dismissals,
+        DomainErasure erasure,
+        DeclaredRows rows,
         EventTopic events,
         Brands brands,
         DomainAudit audit,
@@ -49,14 +52,25 @@ public record DomainTopic(
                             ShowDomainAudit.class),
                     Map.of("domain", "Gives domains a standard quota and limits."));
 
-    public static DomainTopic of(MailboxService core, AccessTopic access, StoredFiles files) {
+    public static DomainTopic of(
+            MailboxService core,
+            AccessTopic access,
+            StoredFiles files,
+            ListIndex groupIndex,
+            DeclaredRows rows) {
         Registry registry = core.accounts().store().registry();
 
         return new DomainTopic(
                 core.accounts().domains(),
                 core.config().standardQuota(),
                 access.administrators(),
-                access.dismissals(),
+                new DomainErasure(
+                        core.accounts().domains(),
+                        core.accounts().accounts(),
+                        access.dismissals(),
+                        MailboxTopic.givenShares(core),
+                        groupIndex),
+                rows,
                 access.events(),
                 new Brands(registry),
                 new DomainAudit(registry, core.accounts().domains(), core.node().clock()),

@@ -1,7 +1,9 @@
 package io.culver.node.domain;
 
 import io.culver.model.DomainName;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.node.access.Administrator;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
 import io.culver.node.api.Call;
@@ -11,6 +13,7 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.event.domain.EventReceiver;
 import java.util.List;
+import java.util.Optional;
 
 /** Deletes no account. */
 @Description(
@@ -19,7 +22,7 @@ import java.util.List;
         takesLong = true,
         text = {
             "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts stay.",
-            "Its administrators and its support lose it. Those who have no other domain are removed."
+            "A domain without accounts is erased: it also loses its administrators, its support, and its groups without users."
         })
 public record RemoveDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
@@ -29,10 +32,14 @@ public record RemoveDomain(
      *
      * @param existed false if there was no such domain
      * @param receivers those that were removed
-     * @param administrators those who have lost their rights in it
+     * @param administrators those who keep their rights in it
+     * @param erased absent while the domain has accounts
      */
     public record Removed(
-            boolean existed, List<String> receivers, List<LoginName> administrators) {}
+            boolean existed,
+            List<String> receivers,
+            List<LoginName> administrators,
+            Optional<DomainErasure.Erased> erased) {}
 
     @Override
     public Audit audit() {
@@ -42,14 +49,14 @@ public record RemoveDomain(
     @Override
     public Removed run(Call<DomainTopic> on) {
         // First, or they would get the accounts and events of the domain's next owner.
-        List<LoginName> administrators = on.topic().dismissals().takeAway(domain);
+        Optional<DomainErasure.Erased> erased = on.topic().erasure().run(domain);
         List<EventReceiver.Name> own = on.topic().events().removeAll(domain);
-        on.topic().brands().delete(domain);
-        on.topic().audit().journal(domain).delete();
+        on.topic().rows().erase(domain);
         return new Removed(
                 on.topic().domains().remove(domain),
                 own.stream().map(EventReceiver.Name::value).toList(),
-                administrators);
+                on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
+                erased);
     }
 
     @Override
@@ -58,6 +65,22 @@ public record RemoveDomain(
                 result.existed() ? "domain %s removed; its accounts stay" : "there is no domain %s",
                 domain);
         result.receivers().forEach(it -> out.line("receiver %s removed", it));
-        result.administrators().forEach(it -> out.line("administrator %s has lost the domain", it));
+        for (LoginName name : result.administrators()) {
+            out.note(
+                    "administrator "
+                            + name
+                            + " keeps the rights in this domain: see administrator remove");
+        }
+        result.erased().ifPresent(it -> print(it, out));
+    }
+
+    private static void print(DomainErasure.Erased erased, Output out) {
+        erased.dismissed().forEach(it -> out.line("administrator %s has lost the domain", it));
+        for (GroupName group : erased.groups()) {
+            out.note("group " + group.value() + " still has users: remove them, and repeat this");
+        }
+        for (LoginName name : erased.deletedAccounts()) {
+            out.note("a new holder of the domain could undelete " + name + ": see site erase");
+        }
     }
 }

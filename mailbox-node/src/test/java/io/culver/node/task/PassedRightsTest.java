@@ -23,7 +23,6 @@ import io.culver.node.api.Caller;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.RecordJson;
 import io.culver.node.api.TextForms;
-import io.culver.node.domain.DomainTopic;
 import io.culver.node.event.domain.EventKind;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.Receivers;
@@ -353,6 +352,9 @@ class PassedRightsTest extends TaskFixture {
                         "journal-receivers"),
                 sectionsWith("a.example"));
 
+        for (String name : List.of(SAM, "ada@a.example")) {
+            var _ = node.run(OPERATOR, new DeleteAccount(new LoginName(name), true));
+        }
         call(OPERATOR, "domain remove", "'domain':'a.example'");
         assertEquals(Set.of(), sectionsWith("a.example"));
         assertFalse(holds(only));
@@ -376,7 +378,7 @@ class PassedRightsTest extends TaskFixture {
     void theRoundsDeleteTheNamesInQuietJournals() {
         call(OPERATOR, "domain add", "'domain':'a.example'");
         call(OPERATOR, "receiver add", "'name':'panel','kinds':['account']");
-        var domains = DomainTopic.of(node.service, node.node.access(), node.tasks().files());
+        var domains = node.node.domains();
         var deletion = new DeleteAccount(new LoginName(SAM), true);
         var _ = node.run(OPERATOR, deletion);
         domains.audit().record(deletion, OPERATOR, Optional.empty());

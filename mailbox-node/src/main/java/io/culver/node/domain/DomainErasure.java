@@ -1,0 +1,119 @@
+package io.culver.node.domain;
+
+import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.Groups;
+import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.store.AccountDirectory;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
+import io.culver.node.access.Dismissals;
+import io.culver.node.api.ListIndex;
+import io.culver.node.mailbox.GivenShares;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Erases what names a domain that has no accounts any more, so that its next holder inherits
+ * nothing.
+ */
+public record DomainErasure(
+        HostedDomains domains,
+        Accounts accounts,
+        Dismissals dismissals,
+        GivenShares shares,
+        ListIndex groupIndex) {
+    /** Of each list in a result, and of the index's page that is read. */
+    private static final int NAMES = 100;
+
+    /**
+     * The outcome.
+     *
+     * @param dismissed the administrators and the support who have lost the domain
+     * @param groups up to 100 that stay, as they still have users
+     * @param deletedAccounts up to 100 that can still be undeleted
+     */
+    public record Erased(
+            List<LoginName> dismissed, List<GroupName> groups, List<LoginName> deletedAccounts) {}
+
+    /** Changes nothing while the domain has accounts. Can be repeated. */
+    Optional<Erased> run(DomainName domain) {
+        if (hasAccounts(domain)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Erased(dismissals.takeAway(domain), eraseGroups(domain), restorable(domain)));
+    }
+
+    private boolean isIn(DomainName domain, DirectoryEntry entry) {
+        return domains.domainOf(entry.login()).equals(Optional.of(domain));
+    }
+
+    private boolean hasAccounts(DomainName domain) {
+        // The index exists only once some domain was added.
+        boolean isIndexed = domains.index().isComplete();
+        Optional<LoginName> after = Optional.empty();
+        do {
+            AccountDirectory.Page page =
+                    isIndexed
+                            ? domains.index().page(domain, after, NAMES)
+                            : domains.directory().page(after, NAMES);
+            if (page.entries().stream().anyMatch(it -> isIn(domain, it.entry()))) {
+                return true;
+            }
+            after = page.next();
+        } while (after.isPresent());
+        return false;
+    }
+
+    /** Returns the groups that stay. Dissolving one with users would lift its negative rights. */
+    private List<GroupName> eraseGroups(DomainName domain) {
+        Groups groups = accounts.groups();
+        List<GroupName> kept = new ArrayList<>();
+        for (GroupName group : groupsOf(domain)) {
+            if (groups.accounts(group).keySet().stream().allMatch(this::isErased)) {
+                group.spellings().forEach(it -> shares.end(SharingRecords.group(it)));
+                groups.erase(group);
+            } else if (kept.size() < NAMES) {
+                kept.add(group);
+            }
+        }
+        return kept;
+    }
+
+    private List<GroupName> groupsOf(DomainName domain) {
+        Optional<DomainName> wanted = Optional.of(domain);
+        return groupIndex.isComplete()
+                ? accounts.groups().indexOf(wanted).after("").map(GroupName::new).toList()
+                : accounts.groups()
+                        .everyName()
+                        .filter(it -> DomainName.of(it.identifier()).equals(wanted))
+                        .toList();
+    }
+
+    /** Such an account leaves its groups only in the last step of its erasure. */
+    private boolean isErased(AccountId user) {
+        return domains.directory()
+                .findDeletion(user)
+                .filter(it -> !accounts.deletion().isRestorable(it))
+                .isPresent();
+    }
+
+    /** Reads all deletions, as {@code account undelete} does. */
+    private List<LoginName> restorable(DomainName domain) {
+        List<LoginName> found = new ArrayList<>();
+        domains.directory()
+                .forEachDeletion(it -> {
+                    if (found.size() < NAMES
+                            && isIn(domain, it.entry())
+                            && accounts.deletion().isRestorable(it)) {
+                        found.add(it.entry().login());
+                    }
+                });
+        return found;
+    }
+}
