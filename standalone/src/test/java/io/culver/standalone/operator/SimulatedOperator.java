@@ -49,7 +49,7 @@ final class SimulatedOperator {
     private final Set<Step> succeeded = EnumSet.noneOf(Step.class);
     private int files;
 
-    private record Pack(Path file, Expected account) {}
+    private record Pack(Path file, Expected account, Map<String, Object> carried) {}
 
     private record Backup(Site site, Path directory, Map<AccountId, Expected> accounts) {}
 
@@ -204,6 +204,8 @@ final class SimulatedOperator {
                 site,
                 "account add %s --password=PASSWORD".formatted(name),
                 _ -> {
+                    site.must("account person %s Person%s".formatted(name, desk.story.size()));
+                    site.must("account app-password add " + name + " phone");
                     AccountId id = site.idOf(name).orElseThrow();
                     site.accounts.put(
                             id,
@@ -263,9 +265,10 @@ final class SimulatedOperator {
         return desk.run(
                 site,
                 "account pack %s %s".formatted(account.name(), file),
-                before ->
-                        packs.add(
-                                new Pack(file, Objects.requireNonNull(before.get(account.id())))));
+                before -> {
+                    Expected packed = Objects.requireNonNull(before.get(account.id()));
+                    packs.add(new Pack(file, packed, site.carried(account.name())));
+                });
     }
 
     private boolean unpack(Site site, Pack pack) throws IOException {
@@ -287,6 +290,7 @@ final class SimulatedOperator {
                 "account unpack " + file + (replaces ? " --replace" : ""),
                 _ -> {
                     assertFalse(isCut, "a file that is cut short was unpacked");
+                    assertEquals(pack.carried(), site.carried(pack.account().name()));
                     arrive(site, pack.account(), replaces);
                 });
     }
@@ -317,6 +321,9 @@ final class SimulatedOperator {
                         _ -> {
                             if (target.all(false).stream()
                                     .noneMatch(it -> it.id().equals(account.id()))) {
+                                assertEquals(
+                                        site.carried(account.name()),
+                                        target.carried(account.name()));
                                 arrive(
                                         target,
                                         Objects.requireNonNull(site.accounts.get(account.id())),

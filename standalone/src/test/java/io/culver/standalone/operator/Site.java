@@ -3,6 +3,7 @@ package io.culver.standalone.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.file.PrivateFiles;
 import io.culver.mailbox.store.Head;
@@ -10,11 +11,14 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.node.api.Caller;
+import io.culver.node.record.AccountRecord;
 import io.culver.node.site.ShowSite;
 import io.culver.node.site.SiteStatus;
 import io.culver.standalone.Culver;
 import io.culver.standalone.config.Settings;
+import io.culver.standalone.erasure.ScannedRows;
 import io.culver.standalone.server.CulverServer;
+import io.culver.storage.catalogue.Fate;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.bucket.FakeS3;
 import io.culver.testkit.imap.ImapClient;
@@ -37,6 +41,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -174,6 +179,30 @@ final class Site implements AutoCloseable {
                 .directory()
                 .find(new LoginName(name))
                 .map(DirectoryEntry::account);
+    }
+
+    ScannedRows rows() {
+        return ScannedRows.of(server);
+    }
+
+    /**
+     * What must be the same after a move or an unpack. Inspections log in, and so change the login
+     * history.
+     */
+    Map<String, Object> carried(String name) {
+        AccountRecord record = rows().record(name);
+        Map<String, Object> all =
+                new TreeMap<>(
+                        rows().with(
+                                        record.entry().account(),
+                                        it -> it.pack() == Fate.Pack.CARRIED));
+        all.put("login", record.entry());
+        all.put("retention", record.retention());
+        all.put("expiry", record.expiry());
+        record.credentials().stream()
+                .filter(it -> !it.id().equals(ExtraCredential.ActsForOthers.ID))
+                .forEach(it -> all.put("credential " + it.id(), it));
+        return all;
     }
 
     boolean acceptsChanges(AccountId id) {

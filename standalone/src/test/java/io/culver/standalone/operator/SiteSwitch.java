@@ -1,10 +1,13 @@
 package io.culver.standalone.operator;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.storage.catalogue.Fate;
 import io.culver.testkit.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Predicate;
 
 /**
  * Gives a site a standby, lets that take over, and takes the role back. The model expects nothing
@@ -19,6 +22,13 @@ record SiteSwitch(Desk desk, Site site) {
         try (Site standby = desk.openStandby(data)) {
             standby.must(site.invite());
             site.awaitStandby();
+            Predicate<Fate> isShipped = it -> it.standby() == Fate.Standby.SHIPPED;
+            assertEquals(site.rows().with(isShipped), standby.rows().with(isShipped));
+            for (Expected it : site.all(false)) {
+                assertEquals(
+                        site.rows().record(it.name()).credentials(),
+                        standby.rows().record(it.name()).credentials());
+            }
             standby.must("site pause");
             assertTrue(
                     desk.run(
