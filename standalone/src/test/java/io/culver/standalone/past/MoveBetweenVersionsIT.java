@@ -1,0 +1,38 @@
+package io.culver.standalone.past;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.standalone.whole.CulverProcess;
+import io.culver.testkit.EarlierVersion;
+import io.culver.testkit.proof.Proof;
+import io.culver.testkit.proof.ProofGroup;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An account moves to the last release, and back. */
+@Proof(group = ProofGroup.LARGE, minutes = 2)
+class MoveBetweenVersionsIT {
+    @Test
+    void namesWhatTheLastReleaseCannotTake(@TempDir Path folder) throws Exception {
+        var present = new PastSite(folder, "present");
+        var earlier = new PastSite(folder, "earlier");
+        try (CulverProcess _ = present.start();
+                CulverProcess _ = earlier.start(EarlierVersion.last())) {
+            present.run("account", "add", "ada", "--none");
+            present.run("account", "person", "ada", "Ada Lovelace");
+
+            String there = present.run("account", "move", "ada", "--to=" + earlier.data);
+
+            assertTrue(
+                    there.contains("dropped: the person's name, which a Culver before 0.5"), there);
+            earlier.run("account", "verify", "ada");
+            present.run("account", "delete", "ada");
+
+            String back = earlier.run("account", "move", "ada", "--to=" + present.data);
+
+            assertTrue(back.contains("account ada"), back);
+            present.run("account", "verify", "ada");
+        }
+    }
+}
