@@ -53,7 +53,7 @@ public final class MailTables {
                     new StoredTable(
                             "thread_link",
                             List.of("THREAD_LINK"),
-                            new Bound("262,144 slots", "none until the account is removed"),
+                            Bound.readByName("262,144 slots"),
                             Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_LOG)),
                     new StoredTable(
                             "index_manifest",
