@@ -137,7 +137,8 @@ final class RegistryCases {
                                                 "none",
                                                 false,
                                                 List.of(),
-                                                List.of()))));
+                                                List.of(),
+                                                Optional.empty()))));
     }
 
     /** The least of three calls, as the node's timers read too. */
