@@ -53,7 +53,7 @@
             @else
                 @for(var it : filters.rules())
                     @if(it.rule().forward().isPresent())
-                        @template.part.removable(v, t.say("safety.forward", it.rule().forward().get()),
+                        @template.part.removable(v, t.say(filters.running() ? "safety.forward" : "safety.forward-off", it.rule().forward().get()),
                             v.action("/safety/stop-forward", "rule", it.id()), it.rule().forward().get(), v.may(RemoveRule.class))
                     @endif
                 @endfor

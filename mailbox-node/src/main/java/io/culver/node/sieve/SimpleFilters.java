@@ -84,7 +84,8 @@ final class SimpleFilters {
     /** Where the running scripts send mail, except by rules that can be shown. */
     List<String> otherForwards() {
         Set<String> all = new TreeSet<>(new ScriptReach(scripts, scripts.active()).targets());
-        rules().ifPresent(it -> it.rules().forEach(rule -> rule.forward().ifPresent(all::remove)));
+        rules().filter(_ -> runs(RULES))
+                .ifPresent(it -> it.rules().forEach(rule -> rule.forward().ifPresent(all::remove)));
         return all.stream().limit(FilterLimits.RULES).toList();
     }
 

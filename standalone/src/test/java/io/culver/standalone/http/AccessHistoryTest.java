@@ -12,6 +12,7 @@ import io.culver.node.api.TextForms;
 import io.culver.node.mailbox.Grantee;
 import io.culver.node.mailbox.RightLetters;
 import io.culver.node.mailbox.ShareMailbox;
+import io.culver.node.sieve.ListRules;
 import io.culver.node.trail.AccessTrail;
 import io.culver.node.trail.ShowAccessTrail;
 import io.culver.proto.mailbox.v1.AddAppPasswordRequest;
@@ -345,5 +346,39 @@ class AccessHistoryTest extends JmapFixture {
             assertEquals(
                     List.of("app_password_added"), JmapUser.json(result).findValuesAsText("kind"));
         }
+    }
+
+    @Test
+    void aRuleThatIsOffHidesNoScriptThatForwards() {
+        api.call(
+                        root,
+                        "filter add",
+                        "account",
+                        ada.name(),
+                        "field",
+                        "subject",
+                        "match",
+                        "contains",
+                        "value",
+                        "a",
+                        "forward",
+                        "eve@b.example")
+                .ok();
+        api.call(
+                        root,
+                        "sieve put",
+                        "account",
+                        ada.name(),
+                        "name",
+                        "own",
+                        "script",
+                        "redirect \"eve@b.example\";")
+                .ok();
+        api.call(root, "sieve activate", "account", ada.name(), "name", "own").ok();
+
+        assertSays(safety(), "A rule would forward mail to eve@b.example");
+        assertEquals(
+                List.of("eve@b.example"),
+                api.run(new ListRules(new LoginName(ada.name()))).otherForwards());
     }
 }
