@@ -36,17 +36,28 @@ public record DomainErasure(
      * @param dismissed the administrators and the support who have lost the domain
      * @param groups up to 100 that stay, as they still have users
      * @param deletedAccounts up to 100 that can still be undeleted
+     * @param catchAll the account of another domain that still gets its mail for unknown names
      */
     public record Erased(
-            List<LoginName> dismissed, List<GroupName> groups, List<LoginName> deletedAccounts) {}
+            List<LoginName> dismissed,
+            List<GroupName> groups,
+            List<LoginName> deletedAccounts,
+            Optional<LoginName> catchAll) {}
 
     /** Changes nothing while the domain has accounts. Can be repeated. */
     Optional<Erased> run(DomainName domain) {
         if (hasAccounts(domain)) {
             return Optional.empty();
         }
+        // Other aliases could be found only by reading all accounts.
+        Optional<LoginName> catchAll =
+                domains.directory().find(new LoginName("@" + domain)).map(DirectoryEntry::login);
         return Optional.of(
-                new Erased(dismissals.takeAway(domain), eraseGroups(domain), restorable(domain)));
+                new Erased(
+                        dismissals.takeAway(domain),
+                        eraseGroups(domain),
+                        restorable(domain),
+                        catchAll));
     }
 
     private boolean isIn(DomainName domain, DirectoryEntry entry) {

@@ -75,6 +75,10 @@ public record RemoveDomain(
     }
 
     private static void print(DomainErasure.Erased erased, Output out) {
+        out.note("it has no accounts, and is erased; aliases that other accounts have in it stay");
+        erased.catchAll()
+                .ifPresent(it ->
+                        out.note(it + " still gets its mail for unknown names: see account alias"));
         erased.dismissed().forEach(it -> out.line("administrator %s has lost the domain", it));
         for (GroupName group : erased.groups()) {
             out.note("group " + group.value() + " still has users: remove them, and repeat this");

@@ -44,6 +44,7 @@ class ErasedNamesTest extends JmapFixture {
     void aDomainIsErasedOnceItHasNoAccounts() {
         String token = api.administrator("holder", false, false, "sold.example");
         as("domain add", "domain", "sold.example");
+        as("account alias", "account", ada.name(), "alias", "@sold.example");
         addMember("bob@sold.example", "team@sold.example");
         String without = rights();
         as(
@@ -62,7 +63,9 @@ class ErasedNamesTest extends JmapFixture {
 
         assertEquals(
                 JmapUser.json(
-                        "{dismissed: ['holder'], groups: ['$team@sold.example'], deletedAccounts: ['bob@sold.example']}"),
+                        "{dismissed: ['holder'], groups: ['$team@sold.example'], deletedAccounts: ['bob@sold.example'], catchAll: '"
+                                + ada.name()
+                                + "'}"),
                 as("domain remove", "domain", "sold.example").path("erased"));
         assertNotEquals(without, rights());
         as("site erase", "account", "bob@sold.example");
