@@ -11,11 +11,12 @@ import java.util.List;
 
 /** What the registry stores for mail that never arrived. */
 public final class PastSections {
+    /** Has the last day of each account, by which sweeping finds its records. */
     static final Section WITH_UNDELIVERED =
             new Section(
                     "undelivered/SLICE",
                     Section.ACCOUNT_ID,
-                    "the last day with mail that never arrived",
+                    "the records of mail that never arrived",
                     new Bound("N / 1,024", "accounts whose last day has expired"),
                     Fate.ofAccount(LOCAL, CARRIED, Erasure.WITH_MAIL));
 

@@ -302,7 +302,7 @@ public final class AccountMoves {
             release(login);
             throw new MailException(
                     MailError.ALREADY_EXISTS,
-                    "the account is at the other service, too, but was in use here since");
+                    "the account is at the other service, too, but was in use here since: to move it back, first delete it there");
         }
         return true;
     }
