@@ -56,12 +56,12 @@ class DeclaredRowsTest {
         return all;
     }
 
-    /** The row that stays keeps a rescue from bringing the account back. */
     @Test
     void erasesAllRowsOfOneAccountEvenIfTheyAreDamaged() {
         fill(BOB);
         Set<Registry.Row> expected = all();
-        expected.add(row("site-used-000", ADA));
+        expected.add(row("site-used-000", ADA)); // keeps a rescue from bringing Ada back
+        expected.add(row("administrator-account", ADA)); // its topic deletes it
         fill(ADA);
 
         rows.erase(ADA, Erasure.WITH_MAIL);
