@@ -27,6 +27,7 @@ final class Combinations {
                             "account add",
                             ONE_OR_FILE
                                     + ", from storage, from messages, from mailboxes, preview !from"),
+                    Map.entry("account retention", "now !period~^0+[a-z]+$"),
                     Map.entry(
                             "account password",
                             ONE_OR_FILE + ", account presentPassword !password"),
