@@ -24,6 +24,7 @@ final class TaskRows {
     private final Registry registry;
     private final StoredSecrets secrets;
     private final Table<TaskQueue> queue;
+    private final QueueChanges changes = new QueueChanges(this::updateQueue);
 
     TaskRows(Registry registry, StoredSecrets secrets) {
         this.secrets = secrets;
@@ -37,9 +38,13 @@ final class TaskRows {
 
     /** Returns what it is afterwards. */
     TaskQueue changeQueue(UnaryOperator<TaskQueue> change) {
+        return changes.apply(change);
+    }
+
+    private void updateQueue(UnaryOperator<TaskQueue> change) {
         UnaryOperator<Optional<TaskQueue>> ofRow =
                 it -> Optional.of(change.apply(it.orElse(TaskQueue.EMPTY)));
-        return rebuilding(() -> queue.update(QUEUE, ofRow)).orElseThrow();
+        var _ = rebuilding(() -> queue.update(QUEUE, ofRow));
     }
 
     /** Uses the common queue. If it is damaged, rebuilds it first: all tasks depend on it. */

@@ -1,6 +1,5 @@
 package io.culver.node.task;
 
-import io.culver.accounts.store.CombinedChanges;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.LinkedHashSet;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
@@ -24,8 +22,6 @@ final class UserQueues {
 
     private final TaskRows rows;
     private final Heartbeats heartbeats;
-    private final CombinedChanges<Boolean, AtomicLong> numbers =
-            new CombinedChanges<>((_, wanted) -> number(wanted));
 
     /** Shared by starts, during which this node must stay a holder. */
     private final ReadWriteLock holding = new ReentrantReadWriteLock();
@@ -63,24 +59,11 @@ final class UserQueues {
             return own.find(request).orElseThrow().number();
         }
         own.requireRoom(request);
-        var number = new AtomicLong();
-        numbers.write(true, number);
-        return rows.changeQueueOf(request.account(), it -> it.with(request, number.get()))
+        long number = rows.changeQueue(it -> it.withHolder(heartbeats.node()).numbering()).last();
+        return rows.changeQueueOf(request.account(), it -> it.with(request, number))
                 .find(request)
                 .orElseThrow()
                 .number();
-    }
-
-    private void number(List<AtomicLong> wanted) {
-        var _ =
-                rows.changeQueue(queue -> {
-                    TaskQueue next = queue.withHolder(heartbeats.node());
-                    for (AtomicLong it : wanted) {
-                        next = next.numbering();
-                        it.set(next.last());
-                    }
-                    return next;
-                });
     }
 
     private void hold() {

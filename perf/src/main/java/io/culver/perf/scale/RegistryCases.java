@@ -34,7 +34,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Gatherers;
+import java.util.stream.IntStream;
 
 /** Lists and tasks in a large installation. */
 final class RegistryCases {
@@ -210,6 +212,49 @@ final class RegistryCases {
         trial.findings().none("warnings of Cassandra", cluster.proxy().takeCosts().warnings());
     }
 
+    static void tasks(Trial trial) throws Exception {
+        CulverCluster cluster = trial.cluster(new CulverCluster.Size(2, 0, 0, 0));
+        cluster.start();
+        Accounts.add(cluster, Accounts.logins(100));
+        List<Operator> nodes =
+                cluster.mailboxes().stream().map(it -> Operator.at(it, trial)).toList();
+
+        double each = writesOfTasks(trial, cluster, nodes, 10);
+        trial.findings().note("10 tasks: conditional writes for each", each);
+        trial.findings()
+                .atMost(
+                        "100 tasks: conditional writes for each",
+                        writesOfTasks(trial, cluster, nodes, 100),
+                        1.2 * each);
+    }
+
+    private static double writesOfTasks(
+            Trial trial, CulverCluster cluster, List<Operator> nodes, int count)
+            throws InterruptedException {
+        trial.step(count + " tasks at once");
+        var _ = trial.awaitSilence(cluster);
+        var _ = cluster.proxy().takeCosts();
+        Function<Integer, Long> start =
+                it -> startBringingBack(nodes.get(it % nodes.size()), Accounts.login(it));
+        List<Long> tasks =
+                IntStream.range(0, count)
+                        .boxed()
+                        .gather(Gatherers.mapConcurrent(count, start))
+                        .toList();
+        long failed =
+                tasks.stream()
+                        .map(nodes.getFirst()::await)
+                        .filter(it -> it.state() != TaskState.DONE)
+                        .count();
+        trial.findings().none(count + " tasks: failures", failed);
+        return (double) cluster.proxy().takeCosts().conditionalWrites() / count;
+    }
+
+    private static long startBringingBack(Operator caller, String login) {
+        return caller.client()
+                .start(Operator.operation("account bring-back", "'account':'" + login + "'"));
+    }
+
     static void userTasks(Trial trial) throws Exception {
         int few = 20;
         int many = trial.accounts(2_000, 200);
@@ -274,15 +319,7 @@ final class RegistryCases {
                         .gather(
                                 Gatherers.mapConcurrent(
                                         users.size(),
-                                        it ->
-                                                it.getValue()
-                                                        .client()
-                                                        .start(
-                                                                Operator.operation(
-                                                                        "account bring-back",
-                                                                        "'account':'"
-                                                                                + it.getKey()
-                                                                                + "'"))))
+                                        it -> startBringingBack(it.getValue(), it.getKey())))
                         .sorted()
                         .toList();
         long back =

@@ -30,6 +30,7 @@ public enum ScaleCase {
             "a small domain beside many accounts; many deleted uploads and tasks",
             Kind.LONG_COUNTS,
             RegistryCases::lists),
+    TASKS("an operator starts many tasks at once", Kind.LONG_COUNTS, RegistryCases::tasks),
     USER_TASKS("many users bring mail back at once", Kind.LONG_COUNTS, RegistryCases::userTasks),
     STREAM(
             "a stream of events: one large change, and many accounts",
