@@ -71,7 +71,7 @@ final class EventCases {
         findings.atMost(
                 "everything on: further conditional writes",
                 (double) (all.conditionalWrites() - plain.conditionalWrites()) / accounts,
-                1);
+                2); // ADR 0072
         double reads = (double) (all.reads() - plain.reads()) / accounts;
         findings.note("everything on: further reads, with those of the node's timers", reads);
         findings.atMost("the same in whole reads", Math.rint(reads), 4);
