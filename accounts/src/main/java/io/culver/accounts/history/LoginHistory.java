@@ -24,6 +24,7 @@ import io.culver.model.login.PastAlarms;
 import io.culver.model.login.PastLogins;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,8 +39,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records logins in the history of their account. The first login of a client is written at once.
- * Those that follow within an hour and are alike are counted in memory, and written together.
- * Thread-safe.
+ * Those that follow within a day and are alike are counted in memory, and written together;
+ * failures, after an hour. Thread-safe.
  */
 public final class LoginHistory {
     private final LoginHistories histories;
@@ -49,7 +50,8 @@ public final class LoginHistory {
     private final RandomGenerator random;
     private final LoginAlarms alarms;
     private final UnrecordedLogins unrecorded;
-    private final Cache<Kind, Repeated> recent;
+    private final Cache<Kind, Repeated> successes;
+    private final Cache<Kind, Repeated> failures;
     private volatile AlarmReceiver receiver = (_, _) -> () -> {};
 
     private volatile AlarmListener listener = (_, _, _) -> {};
@@ -91,15 +93,23 @@ public final class LoginHistory {
         this.background = background;
         this.clock = clock;
         this.random = random;
+        successes = counts(LoginHistoryLimits.COUNTED_LOGINS, LoginHistoryLimits.LOGINS_COUNTED);
+        failures = counts(LoginHistoryLimits.COUNTED_FAILURES, LoginHistoryLimits.FAILURES_COUNTED);
+    }
+
+    private Cache<Kind, Repeated> countsOf(Kind kind) {
+        return kind.account().isPresent() ? successes : failures;
+    }
+
+    private Cache<Kind, Repeated> counts(int most, Duration time) {
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
-        recent =
-                Caffeine.newBuilder()
-                        .maximumSize(LoginHistoryLimits.COUNTED_LOGINS)
-                        .expireAfterWrite(LoginHistoryLimits.LOGINS_COUNTED)
-                        .ticker(ticker)
-                        .executor(Runnable::run)
-                        .removalListener(this::writeRepeated)
-                        .build();
+        return Caffeine.newBuilder()
+                .maximumSize(most)
+                .expireAfterWrite(time)
+                .ticker(ticker)
+                .executor(Runnable::run)
+                .removalListener(this::writeRepeated)
+                .build();
     }
 
     /**
@@ -177,6 +187,10 @@ public final class LoginHistory {
 
     private void add(Kind kind) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
+        Cache<Kind, Repeated> recent = countsOf(kind);
+        if (recent.getIfPresent(kind) == null) {
+            recent.cleanUp(); // a count that has just expired is written, and begins anew
+        }
         var fresh = new Repeated();
         Repeated known = recent.get(kind, _ -> fresh);
         if (known == fresh) {
@@ -195,21 +209,23 @@ public final class LoginHistory {
             if (logins.count() > 0) {
                 writeLater(kind, logins);
                 if (cause == RemovalCause.EXPIRED) {
-                    recent.put(kind, new Repeated()); // so the next login is counted
+                    countsOf(kind).put(kind, new Repeated()); // so the next login is counted
                 }
             }
         }
     }
 
-    /** Writes logins that were counted for an hour. To be called periodically. */
+    /** Writes logins whose time of counting is over. To be called periodically. */
     public void writeCounted() {
-        recent.cleanUp();
+        successes.cleanUp();
+        failures.cleanUp();
     }
 
     /** Writes all logins that are only in memory. */
     public void flush() {
-        recent.invalidateAll();
-        recent.cleanUp();
+        successes.invalidateAll();
+        failures.invalidateAll();
+        writeCounted();
     }
 
     private void writeLater(Kind kind, PastLogins logins) {
@@ -222,9 +238,7 @@ public final class LoginHistory {
 
     private void write(Kind kind, PastLogins logins) {
         try {
-            Optional<AccountId> account =
-                    kind.account()
-                            .or(() -> directory.find(kind.name()).map(DirectoryEntry::account));
+            Optional<AccountId> account = kind.account().or(() -> accountOf(kind.name()));
             if (account.isPresent()) {
                 write(kind.name(), account.get(), logins);
             }
@@ -233,9 +247,17 @@ public final class LoginHistory {
         }
     }
 
+    private Optional<AccountId> accountOf(LoginName name) {
+        return directory.findQuickly(name).map(DirectoryEntry::account);
+    }
+
     private void write(LoginName user, AccountId account, PastLogins logins) {
         for (int i = 0; i < AccountLimits.LOST_RACES; i++) {
-            Optional<StoredLogins> stored = histories.find(account);
+            Optional<StoredLogins> stored =
+                    i == 0 ? histories.findQuickly(account) : histories.find(account);
+            if (stored.isEmpty() && !accountOf(user).equals(Optional.of(account))) {
+                return; // the account was deleted with its history, while its logins were counted
+            }
             List<PastLogins> before = decode(stored, account);
             List<PastLogins> after = RecentLogins.add(before, logins, clock.instant());
             PastAlarms past = alarms(stored, account);

@@ -21,10 +21,16 @@ public final class LoginHistoryLimits {
     public static final Duration LOGINS_MERGED = Duration.ofDays(1);
 
     /** How long repeated logins are counted in memory before they are written. */
-    public static final Duration LOGINS_COUNTED = Duration.ofHours(1);
+    public static final Duration LOGINS_COUNTED = Duration.ofDays(1);
+
+    /** The same for failures, which must be stored soon: alarms count them. */
+    public static final Duration FAILURES_COUNTED = Duration.ofHours(1);
 
     /** Clients whose repeated logins are counted: about 500 octets each, in 3 % of the heap. */
     public static final int COUNTED_LOGINS = HeapShare.OF_THIS_PROCESS.entries(3, 500);
+
+    /** The same for failures, so that guesses displace no known client. */
+    public static final int COUNTED_FAILURES = HeapShare.OF_THIS_PROCESS.entries(1, 500);
 
     /**
      * Failed logins from unknown networks within a day: with this many, a login from a new network

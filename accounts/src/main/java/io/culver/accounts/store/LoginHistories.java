@@ -13,6 +13,11 @@ public interface LoginHistories {
     /** The history of an account; absent if there is none. */
     Optional<StoredLogins> find(AccountId account);
 
+    /** As {@link #find}, but a change whose outcome is unknown may appear later. */
+    default Optional<StoredLogins> findQuickly(AccountId account) {
+        return find(account);
+    }
+
     /**
      * Replaces the history of this version, or adds one if {@code expected} is absent.
      *

@@ -154,6 +154,46 @@ class LoginHistoryTest {
         assertEquals(1, writes.size());
     }
 
+    @Test
+    void writesThePollsOfAPhoneOnceADay() {
+        for (int poll = 0; poll <= 3 * 96; poll++) {
+            logIn(PHONE);
+            clock.advance(Duration.ofMinutes(15));
+        }
+
+        assertEquals(1 + 3, writes.size());
+        write();
+        assertEquals(
+                List.of(96L, 96L, 96L),
+                history.list(ACCOUNT).stream().map(PastLogins::count).toList());
+    }
+
+    @Test
+    void writesRepeatedFailuresAfterAnHour() {
+        for (int i = 0; i < 3; i++) {
+            fail(ADA, PHONE, MailError.AUTHENTICATION_FAILED);
+        }
+        clock.advance(Duration.ofHours(1));
+        history.writeCounted();
+        write();
+
+        assertEquals(3, history.list(ACCOUNT).getFirst().count());
+    }
+
+    @Test
+    void countedLoginsDoNotBringAnErasedHistoryBack() {
+        logIn(PHONE);
+        logIn(PHONE);
+        write();
+        store.directory().delete(ADA, start);
+        store.logins().delete(ACCOUNT);
+
+        history.flush();
+        write();
+
+        assertEquals(Optional.empty(), store.logins().find(ACCOUNT));
+    }
+
     private LoginHistory historyOn(LoginHistories logins, Executor background) {
         var other =
                 new AccountStore(

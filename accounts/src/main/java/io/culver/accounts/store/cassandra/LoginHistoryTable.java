@@ -18,8 +18,9 @@ import java.util.UUID;
 import java.util.stream.Gatherers;
 
 /**
- * Table {@code login_history}: one partition per account. Written conditionally only and read at
- * LOCAL_SERIAL, so that no login is lost if two nodes write; listed at LOCAL_QUORUM.
+ * Table {@code login_history}: one partition per account. Written conditionally only, so that no
+ * login is lost if two nodes write. Logins and lists read at LOCAL_QUORUM, all else at
+ * LOCAL_SERIAL.
  */
 final class LoginHistoryTable implements LoginHistories {
     private static final String SWAP =
@@ -59,10 +60,19 @@ final class LoginHistoryTable implements LoginHistories {
 
     @Override
     public Optional<StoredLogins> find(AccountId account) {
+        return select(account, ConsistencyLevel.LOCAL_SERIAL);
+    }
+
+    @Override
+    public Optional<StoredLogins> findQuickly(AccountId account) {
+        return select(account, ConsistencyLevel.LOCAL_QUORUM);
+    }
+
+    private Optional<StoredLogins> select(AccountId account, ConsistencyLevel level) {
         return client.row(
                         select.bind()
                                 .setUuid("account", account.value())
-                                .setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL)
+                                .setConsistencyLevel(level)
                                 .setIdempotent(true))
                 .map(row ->
                         new StoredLogins(

@@ -143,6 +143,11 @@ final class GuardedAccounts {
         }
 
         @Override
+        public Optional<StoredLogins> findQuickly(AccountId account) {
+            return all.findQuickly(account);
+        }
+
+        @Override
         public boolean swap(AccountId account, Optional<UUID> expected, StoredLogins next) {
             return guard.changeAndGet(account, () -> all.swap(account, expected, next));
         }
