@@ -192,7 +192,8 @@ public final class Accounts {
 
     /** Returns the entry of this login name; creates an account without a password if it is new. */
     public DirectoryEntry findOrAdd(LoginName login) {
-        Optional<DirectoryEntry> known = directory.find(login);
+        Optional<DirectoryEntry> known =
+                directory.findQuickly(login).or(() -> directory.find(login));
         if (known.isPresent()) {
             return known.get();
         }

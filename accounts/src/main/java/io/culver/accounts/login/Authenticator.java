@@ -95,7 +95,7 @@ public final class Authenticator {
 
     /** A client may also name the user that it logs in as. RFC 4616 §2 */
     private Identity actFor(LoginName other, Identity identity, LoginClient client) {
-        Optional<DirectoryEntry> entry = directory.find(other);
+        Optional<DirectoryEntry> entry = directory.findQuickly(other);
         if (entry.filter(it -> it.account().equals(identity.account())).isPresent()) {
             return identity;
         }

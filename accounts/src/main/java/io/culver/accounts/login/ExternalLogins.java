@@ -85,7 +85,7 @@ public final class ExternalLogins {
                         : e;
             }
         }
-        return directory.find(user.login()).orElseThrow(SignOnRefusal.NO_ACCOUNT::refusal);
+        return directory.findQuickly(user.login()).orElseThrow(SignOnRefusal.NO_ACCOUNT::refusal);
     }
 
     private static MailException refusal(String reason) {

@@ -67,7 +67,7 @@ public final class PasswordLogins {
     /** Fails as {@link Authenticator#authenticate}. */
     Identity authenticate(
             LoginName login, Secret given, LoginClient client, Consumer<Octets> verified) {
-        Optional<DirectoryEntry> entry = directory.find(login);
+        Optional<DirectoryEntry> entry = directory.findQuickly(login);
         AccountId account = entry.orElse(nobody).account();
         List<ExtraCredential> own = credentials.list(account);
         Optional<AppPassword> appPassword = appPasswords.verify(account, own, given, client);

@@ -80,7 +80,7 @@ public final class ScramLogins {
      */
     ScramChallenge begin(LoginName login) {
         checkEnabled();
-        Optional<DirectoryEntry> entry = directory.find(login);
+        Optional<DirectoryEntry> entry = directory.findQuickly(login);
         Optional<ScramKeys> keys = current(entry, credentials(entry));
         return new ScramChallenge(
                 keys.map(ScramKeys::salt)
@@ -150,7 +150,7 @@ public final class ScramLogins {
         String nonce = credential.text(0);
         String message = credential.text(1);
         Octets proof = Octets.wrap(credential.part(2).reveal());
-        Optional<DirectoryEntry> entry = directory.find(credential.requireUser());
+        Optional<DirectoryEntry> entry = directory.findQuickly(credential.requireUser());
         List<ExtraCredential> own = credentials(entry);
         Optional<ScramKeys> keys = current(entry, own);
         ScramKeys checked = keys.orElseGet(this::nobodys);
