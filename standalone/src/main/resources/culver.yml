@@ -369,6 +369,10 @@ culver:
     # How many cores of a mailbox node may hash passwords at a time; each takes 19 MiB. With 0, half of the
     # cores do, and the others remain for mail when many users log in at once.
     hashing-cores: 0
+    # How long a mailbox node remembers that a password was right, so that the next login needs no hash; from
+    # `0s` to `30d`. A new password and a disabled account count at once. See
+    # [Remembered passwords](../operating/logins.md#remembered-passwords).
+    remember-passwords: 1d
 
   # The quota of accounts for which `./culver account quota` has set none. Each value can be `unlimited`. Set
   # the same values in all mailbox nodes.

@@ -100,7 +100,12 @@ public final class AccountService implements AutoCloseable {
         store = decorated(plainStore, domains.directory(), config.credentialKeys(), clock);
         passwords =
                 new Passwords(
-                        clock, random, config.hashMemory(), config.hashingThreads(), node.meters());
+                        clock,
+                        random,
+                        config.hashMemory(),
+                        config.hashingThreads(),
+                        config.passwordsRemembered(),
+                        node.meters());
         accounts = new Accounts(store, mail, passwords, clock, random);
         var grantRecords =
                 new SealedGrantKeys(

@@ -1,14 +1,17 @@
 package io.culver.accounts;
 
 import io.culver.accounts.history.Countries;
+import io.culver.accounts.password.Passwords;
 import io.culver.model.DataSize;
 import io.culver.storage.codec.SealingKeys;
+import java.time.Duration;
 
 /**
  * The settings of accounts and logins.
  *
  * @param hashingThreads passwords that are hashed at a time: each takes a core and the hash memory
  * @param hashMemory the memory, and with it the time, that a password's hash takes
+ * @param passwordsRemembered how long a verified password needs no hash
  * @param defaultDomain the domain that users may omit from their login names; none if empty
  * @param scram whether users can log in by SCRAM, for which keys derived from their passwords are
  *     stored
@@ -18,6 +21,7 @@ import io.culver.storage.codec.SealingKeys;
 public record AccountsConfig(
         int hashingThreads,
         DataSize hashMemory,
+        Duration passwordsRemembered,
         String defaultDomain,
         boolean scram,
         Countries countries,
@@ -38,7 +42,13 @@ public record AccountsConfig(
     /** Settings without a default domain, SCRAM, countries or keys. */
     public static AccountsConfig of(int hashingThreads) {
         return new AccountsConfig(
-                hashingThreads, HASH_MEMORY, "", false, Countries.NONE, SealingKeys.none());
+                hashingThreads,
+                HASH_MEMORY,
+                Passwords.REMEMBERED,
+                "",
+                false,
+                Countries.NONE,
+                SealingKeys.none());
     }
 
     /** These settings with the least memory for a hash, for tests that are not about passwords. */
@@ -46,6 +56,7 @@ public record AccountsConfig(
         return new AccountsConfig(
                 hashingThreads,
                 DataSize.ofKibibytes(8),
+                passwordsRemembered,
                 defaultDomain,
                 scram,
                 countries,

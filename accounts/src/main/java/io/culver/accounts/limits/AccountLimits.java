@@ -44,9 +44,6 @@ public final class AccountLimits {
      */
     public static final int SCRAM_ITERATIONS = 15_000;
 
-    /** How long verified credentials are cached after the last renewal of a session. */
-    public static final Duration VERIFIED_CREDENTIAL_AGE = Duration.ofMinutes(10);
-
     /** App passwords of an account: every login reads them all. */
     public static final int APP_PASSWORDS = 50;
 

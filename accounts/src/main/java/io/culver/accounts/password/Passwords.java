@@ -14,6 +14,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -42,6 +43,9 @@ public final class Passwords implements AutoCloseable {
         }
     }
 
+    /** The default time: a phone that polls costs one hash a day. */
+    public static final Duration REMEMBERED = Duration.ofDays(1);
+
     private final Argon2 argon2;
     private final HashingPool logins;
     private final HashingPool newPasswords;
@@ -54,6 +58,16 @@ public final class Passwords implements AutoCloseable {
     private final MeterRegistry meters;
     private final Timer hashing;
 
+    /** Creates a service that remembers passwords for {@link #REMEMBERED}. */
+    public Passwords(
+            Clock clock,
+            RandomGenerator random,
+            DataSize hashMemory,
+            int hashingThreads,
+            MeterRegistry meters) {
+        this(clock, random, hashMemory, hashingThreads, REMEMBERED, meters);
+    }
+
     /**
      * Creates the service, with an empty cache.
      *
@@ -61,19 +75,22 @@ public final class Passwords implements AutoCloseable {
      * @param hashMemory the memory that one hash takes
      * @param hashingThreads hashes at a time; new passwords take turns with logins, so that neither
      *     kind waits for the other's queue
+     * @param remembered how long a password needs no hash after it was verified, or a session
+     *     renewed
      */
     public Passwords(
             Clock clock,
             RandomGenerator random,
             DataSize hashMemory,
             int hashingThreads,
+            Duration remembered,
             MeterRegistry meters) {
         argon2 = new Argon2(random, hashMemory);
         var cores = new Semaphore(hashingThreads, true);
         int queue = hashingThreads * AccountLimits.HASHING_QUEUE;
         logins = new HashingPool(hashingThreads, cores, queue, AccountLimits.HASHING_WAIT);
         newPasswords = HashingPool.patient(Math.ceilDiv(hashingThreads, 4), cores);
-        verified = new VerifiedCredentials(clock, HeapShare.OF_THIS_PROCESS);
+        verified = new VerifiedCredentials(clock, remembered, HeapShare.OF_THIS_PROCESS);
         this.meters = meters;
         // An alarm on a counter misses the first refusals unless the counter exists before them.
         var _ = meters.counter("culver_limit_hits_total", "limit", "hashing-wait");

@@ -3,7 +3,6 @@ package io.culver.accounts.password;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Ticker;
-import io.culver.accounts.limits.AccountLimits;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.HeapShare;
 import io.culver.model.Octets;
@@ -11,6 +10,7 @@ import io.culver.model.Secret;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
@@ -27,12 +27,12 @@ public final class VerifiedCredentials {
 
     private final Cache<Octets, Boolean> verified;
 
-    VerifiedCredentials(Clock clock, HeapShare heap) {
+    VerifiedCredentials(Clock clock, Duration remembered, HeapShare heap) {
         Ticker ticker = () -> TimeUnit.MILLISECONDS.toNanos(clock.millis());
         verified =
                 Caffeine.newBuilder()
                         .maximumSize(heap.entries(HEAP_PERCENT, ENTRY_OCTETS))
-                        .expireAfterWrite(AccountLimits.VERIFIED_CREDENTIAL_AGE)
+                        .expireAfterWrite(remembered)
                         .ticker(ticker)
                         .executor(Runnable::run)
                         .build();

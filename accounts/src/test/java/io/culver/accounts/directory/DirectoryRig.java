@@ -22,6 +22,7 @@ import io.culver.model.login.LoginRequest;
 import io.culver.testkit.ManualClock;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,20 +33,13 @@ import java.util.function.BiConsumer;
 public final class DirectoryRig implements AutoCloseable {
     static final NameForms FORMS = new NameForms("default.example");
 
-    final AccountStore plainStore = MemoryAccountStore.open();
-    public final AccountStore store =
-            new AccountStore(
-                    new EquivalentNames(plainStore.directory(), FORMS),
-                    plainStore.credentials(),
-                    plainStore.logins(),
-                    plainStore.grants(),
-                    plainStore.sharing(),
-                    plainStore.registry());
+    final AccountStore plainStore;
+    public final AccountStore store;
     public final Passwords passwords;
     public final Accounts accounts;
     public final ManualClock clock = new ManualClock();
     public final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    public final CredentialRepository credentials = new CredentialRepository(store.credentials());
+    public final CredentialRepository credentials;
     public final AppPasswords appPasswords;
     public final SecondFactors secondFactors;
     public final ActingUsers actingUsers;
@@ -57,8 +51,23 @@ public final class DirectoryRig implements AutoCloseable {
     private final Authenticator authenticator;
 
     public DirectoryRig(IdentitySources sources) {
+        this(sources, MemoryAccountStore.open(), Passwords.REMEMBERED);
+    }
+
+    /** One of several nodes of a store. */
+    public DirectoryRig(IdentitySources sources, AccountStore plainStore, Duration remembered) {
+        this.plainStore = plainStore;
+        store =
+                new AccountStore(
+                        new EquivalentNames(plainStore.directory(), FORMS),
+                        plainStore.credentials(),
+                        plainStore.logins(),
+                        plainStore.grants(),
+                        plainStore.sharing(),
+                        plainStore.registry());
+        credentials = new CredentialRepository(store.credentials());
         var random = new Random(1);
-        passwords = new Passwords(clock, random, DataSize.ofKibibytes(8), 1, meters);
+        passwords = new Passwords(clock, random, DataSize.ofKibibytes(8), 1, remembered, meters);
         accounts = new Accounts(store, new MemoryMail(clock), passwords, clock, random);
         BiConsumer<AccountId, String> onRevocation =
                 (account, credential) -> revoked.add(account + " " + credential);

@@ -137,7 +137,9 @@ class PasswordsTest {
     void remembersNoMorePasswordsThanItsShareOfTheHeapHolds() {
         var cache =
                 new VerifiedCredentials(
-                        Clock.systemUTC(), new HeapShare(DataSize.ofMebibytes(256)));
+                        Clock.systemUTC(),
+                        Passwords.REMEMBERED,
+                        new HeapShare(DataSize.ofMebibytes(256)));
         List<Octets> all =
                 IntStream.range(0, 200_000)
                         .mapToObj(it -> Octets.wrap(ByteBuffer.allocate(32).putInt(it).array()))

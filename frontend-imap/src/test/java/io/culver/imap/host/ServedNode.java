@@ -6,6 +6,7 @@ import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.credential.ScramSha256;
 import io.culver.accounts.history.Countries;
 import io.culver.accounts.limits.AccountLimits;
+import io.culver.accounts.password.Passwords;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.MailboxService;
@@ -117,7 +118,13 @@ public final class ServedNode implements AutoCloseable {
         return new MailboxService(
                 new MailboxServiceConfig(
                         new AccountsConfig(
-                                2, HASH_MEMORY, "", true, Countries.NONE, SealingKeys.none()),
+                                2,
+                                HASH_MEMORY,
+                                Passwords.REMEMBERED,
+                                "",
+                                true,
+                                Countries.NONE,
+                                SealingKeys.none()),
                         DataSize.ofMebibytes(64),
                         MailboxServiceConfig.RETENTION,
                         0,

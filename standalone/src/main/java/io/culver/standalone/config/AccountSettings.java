@@ -4,15 +4,18 @@ import io.culver.accounts.AccountsConfig;
 import io.culver.node.account.PasswordRules;
 import io.micronaut.context.annotation.Property;
 import jakarta.inject.Singleton;
+import java.time.Duration;
 
 /** The names and passwords of accounts. */
 @Singleton
 public record AccountSettings(
         @Property(name = "culver.accounts.default-domain") String defaultDomain,
         @Property(name = "culver.accounts.password-length") int passwordLength,
-        @Property(name = "culver.accounts.hashing-cores") int hashingCores) {
+        @Property(name = "culver.accounts.hashing-cores") int hashingCores,
+        @Property(name = "culver.accounts.remember-passwords") Duration rememberPasswords) {
     private static final int PASSWORD_LENGTH_MAX = 128;
     private static final int HASHING_CORES_MAX = 1024;
+    private static final Duration REMEMBERED_MAX = Duration.ofDays(30);
 
     /** How many passwords are hashed at a time. Fails with {@link ConfigurationException}. */
     public int hashingThreads() {
@@ -20,6 +23,15 @@ public record AccountSettings(
                 NumberRange.between(
                         0, HASHING_CORES_MAX, "culver.accounts.hashing-cores", hashingCores);
         return cores == 0 ? AccountsConfig.HASHING_THREADS : cores;
+    }
+
+    /** Fails with {@link ConfigurationException}. */
+    public Duration passwordsRemembered() {
+        if (rememberPasswords.isNegative() || rememberPasswords.compareTo(REMEMBERED_MAX) > 0) {
+            throw new ConfigurationException(
+                    "culver.accounts.remember-passwords is out of range: give a time from 0s to 30d");
+        }
+        return rememberPasswords;
     }
 
     /** Fails with {@link ConfigurationException}. */

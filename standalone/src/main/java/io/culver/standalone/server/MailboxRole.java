@@ -184,6 +184,7 @@ final class MailboxRole {
                     new AccountsConfig(
                             settings.accounts().hashingThreads(),
                             AccountsConfig.HASH_MEMORY,
+                            settings.accounts().passwordsRemembered(),
                             settings.accounts().checkedDomain(),
                             LoginConfigs.usesScram(settings.login()),
                             countries(mailbox.countryDatabase()),

@@ -318,7 +318,9 @@ class ConfigFileTest {
             assertEquals(
                     new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
             assertFrontEnds(settings);
-            assertEquals(new AccountSettings("example.org", 12, 3), settings.accounts());
+            assertEquals(
+                    new AccountSettings("example.org", 12, 3, Duration.ofDays(1)),
+                    settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
             assertEquals(
                     new LimitSettings("", 11, 12, 13, 14, 15, 16, 17, 18, 19, 20),
