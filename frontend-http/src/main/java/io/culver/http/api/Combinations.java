@@ -54,6 +54,8 @@ final class Combinations {
                             "file from, !file !from, from !user, from !password, file user, file password"),
                     Map.entry("message list", "loss mailbox, !loss !mailbox, loss at"),
                     Map.entry("message story", "emailId messageId, !emailId !messageId"),
+                    Map.entry("site give-up", "id all, !id !all"),
+                    Map.entry("site rescue", "invitation !from"),
                     Map.entry("site promote", "resync !force"),
                     Map.entry("site reinit", ONE_OR_ALL + ", keep discard, !keep !discard"));
 

@@ -1,7 +1,5 @@
 package io.culver.node.site;
 
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -11,13 +9,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.StoredFile;
-import io.culver.node.api.StoredFiles;
-import io.culver.node.api.WrongUsage;
 import io.culver.node.site.link.Invitation;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 
 /** Only the operator may make a store call another site. */
 @Description(
@@ -35,13 +27,8 @@ public record FollowSite(
         @Argument(option = "--invitation", label = "FILE", text = "What 'site add' has printed.")
                 StoredFile invitation)
         implements Operation<SiteTopic, Operation.Done> {
-    private static final int FILE_OCTETS = 64 * 1024;
-
     public FollowSite {
-        if (!address.matches("([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+]):[0-9]{1,5}")
-                || Integer.parseInt(address.substring(address.lastIndexOf(':') + 1)) > 0xFFFF) {
-            throw new WrongUsage("Give the address as HOST:PORT, such as mail.example.org:7443");
-        }
+        OtherSite.requireAddress(address);
     }
 
     @Override
@@ -51,24 +38,12 @@ public record FollowSite(
 
     @Override
     public Operation.Done run(Call<SiteTopic> on) {
-        if (!on.caller().isOperator()) {
-            throw new MailException(
-                    MailError.PERMISSION_DENIED, "Run this command on a machine of the site");
-        }
-        Invitation read = read(on.topic().others().transfers().files());
+        OtherSite.requireOperator(on.caller());
+        Invitation read = OtherSite.read(on.topic(), invitation);
         return SiteTopic.calling(() -> {
             on.topic().standby().follow(address, read);
             return new Operation.Done();
         });
-    }
-
-    private Invitation read(StoredFiles files) {
-        try (InputStream in = files.open(invitation)) {
-            return Invitation.parse(
-                    new String(in.readNBytes(FILE_OCTETS), StandardCharsets.ISO_8859_1));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     @Override

@@ -8,11 +8,16 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.api.StoredFile;
+import io.culver.node.api.WrongUsage;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.rescue.Rescued;
 import io.culver.node.site.rescue.SiteRescue;
+import io.culver.node.site.standby.FormerSites;
 import io.culver.node.site.standby.StandbyNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -32,10 +37,29 @@ import org.slf4j.LoggerFactory;
         })
 public record RescueSite(
         @Argument(option = "--preview", text = "Shows what it would do, and changes no mail.")
-                boolean preview)
+                boolean preview,
+        @Argument(
+                        option = "--from",
+                        label = "HOST:PORT",
+                        text =
+                                "The former primary's port for its standby, if it has another address now.")
+                Optional<String> from,
+        @Argument(
+                        option = "--invitation",
+                        label = "FILE",
+                        text =
+                                "With --from: what 'site add' has printed there, if that site refuses this one.")
+                Optional<StoredFile> invitation)
         implements Operation<SiteTopic, RescueSite.Progress> {
     private static final Logger log = LoggerFactory.getLogger(RescueSite.class);
     private static final int NAMED = 200;
+
+    public RescueSite {
+        from.ifPresent(OtherSite::requireAddress);
+        if (invitation.isPresent() && from.isEmpty()) {
+            throw new WrongUsage("--invitation needs --from");
+        }
+    }
 
     /**
      * The progress, and the result.
@@ -56,14 +80,27 @@ public record RescueSite(
 
     @Override
     public RescueSite.Progress run(Call<SiteTopic> on, Consumer<RescueSite.Progress> progress) {
-        return SiteTopic.calling(() -> rescue(on.topic().node(), progress));
+        if (from.isPresent()) {
+            OtherSite.requireOperator(on.caller());
+        }
+        return SiteTopic.calling(() -> openAndRescue(on, progress));
     }
 
-    private Progress rescue(StandbyNode node, Consumer<Progress> report) {
+    private Progress openAndRescue(Call<SiteTopic> on, Consumer<Progress> report) {
+        var sites = new FormerSites(on.topic().node());
+        FormerPrimary old = sites.open(from, invitation.map(it -> OtherSite.read(on.topic(), it)));
+        Progress result = rescue(on.topic().node(), old, report);
+        if (!preview && result.failed() == 0) {
+            sites.close(old);
+        }
+        return result;
+    }
+
+    private Progress rescue(StandbyNode node, FormerPrimary old, Consumer<Progress> report) {
         var messages = new AtomicLong();
         var failed = new AtomicLong();
         List<Rescued> named = new ArrayList<>();
-        new SiteRescue(node, preview)
+        new SiteRescue(node, old, preview)
                 .run(some -> {
                     for (Rescued it : some) {
                         messages.addAndGet(it.messages());

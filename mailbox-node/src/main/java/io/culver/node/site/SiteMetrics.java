@@ -15,6 +15,7 @@ final class SiteMetrics {
     private final StandbyNode node;
     private volatile Optional<Instant> complete = Optional.empty();
     private volatile long leftOut;
+    private volatile int rescuesDue;
 
     SiteMetrics(StandbyNode node) {
         this.node = node;
@@ -30,7 +31,12 @@ final class SiteMetrics {
         Gauge.builder("culver_site_accounts_left_out", () -> leftOut).register(meters);
         Gauge.builder("culver_site_primary", () -> node.here().site().known().serves() ? 1 : 0)
                 .register(meters);
+        Gauge.builder("culver_site_rescues_due", () -> rescuesDue).register(meters);
         meters.counter("culver_site_differences_total");
+    }
+
+    void setRescuesDue(int count) {
+        rescuesDue = count;
     }
 
     /** Until the first copy is complete, the lag counts from its beginning. */

@@ -6,12 +6,10 @@ import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.LoginName;
-import io.culver.model.MailException;
-import io.culver.node.site.link.LinkFailure;
-import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.standby.Comparison;
+import io.culver.node.site.standby.FormerSites;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.Site;
@@ -26,13 +24,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The background work of either site. Without a second site, it only reads the role. */
 final class SiteRounds {
-    private static final Logger log = LoggerFactory.getLogger(SiteRounds.class);
 
     private final StandbyNode node;
     private final SiteMetrics metrics;
@@ -74,6 +70,7 @@ final class SiteRounds {
                             Site site = node.here().site().current();
                             startIfNeeded(site);
                             metrics.update(site);
+                            metrics.setRescuesDue(node.here().formers().due().size());
                         })
                 .urgent();
     }
@@ -143,22 +140,14 @@ final class SiteRounds {
         }
     }
 
-    /** Goes on after a success, as the former primary may be restored from a backup. */
     private void fence(Pass pass) {
-        Site site = node.here().site().known();
-        if (site.serves()
-                && site.wasForced()
-                && site.promotion()
-                        .orElseThrow()
-                        .time()
-                        .plus(node.config().history())
-                        .isAfter(node.now())
+        if (node.here().site().known().serves() && pass.leads()) {
+            new FormerSites(node).fence();
+        } else if (follows()
+                && trouble.isEmpty()
+                && node.here().site().known().term() > 0
                 && pass.leads()) {
-            try {
-                var _ = node.primary().steer(Primary.Action.FENCE, Integer.toString(site.term()));
-            } catch (LinkFailure | MailException away) {
-                log.atDebug().setCause(away).log("Former primary does not answer");
-            }
+            new FormerSites(node).exchange();
         }
     }
 
@@ -201,17 +190,9 @@ final class SiteRounds {
             pass.nextAfter(Duration.ofDays(1));
             return;
         }
-        Site.Promotion done = site.promotion().orElseThrow();
-        var _ =
-                node.here()
-                        .site()
-                        .update(it ->
-                                it.serves() && it.promotion().equals(site.promotion())
-                                        ? it.with(
-                                                new Site.Promotion(
-                                                        done.time(),
-                                                        done.complete(),
-                                                        Site.Numbers.SKIPPED))
-                                        : it);
+        Site.Promotion done = site.promotion().orElseThrow().allSkipped();
+        UnaryOperator<Site> finish =
+                it -> it.serves() && it.promotion().equals(site.promotion()) ? it.with(done) : it;
+        var _ = node.here().site().update(finish);
     }
 }

@@ -56,6 +56,7 @@ public final class SiteTopic implements Topic {
                             DemoteSite.class,
                             PromoteSite.class,
                             RescueSite.class,
+                            GiveUpRescue.class,
                             ReinitAccounts.class,
                             RestoreSite.class,
                             EraseAccount.class),

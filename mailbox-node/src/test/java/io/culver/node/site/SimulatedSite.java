@@ -41,7 +41,9 @@ import io.culver.model.Span;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.api.TextForms;
 import io.culver.node.backup.Renewals;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
+import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteConfig;
 import io.culver.node.site.link.SiteLimits;
@@ -49,7 +51,10 @@ import io.culver.node.site.link.SiteNetwork;
 import io.culver.node.site.primary.PrimaryCommands;
 import io.culver.node.site.primary.ServedPrimary;
 import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.rescue.Rescued;
+import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.Comparison;
+import io.culver.node.site.standby.FormerSites;
 import io.culver.node.site.standby.StandbyCommands;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.standby.StandbyPass;
@@ -63,7 +68,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -104,7 +111,9 @@ final class SimulatedSite implements AutoCloseable {
     Pause meanwhile = _ -> {};
 
     private final ServedPrimary served;
-    private Optional<SimulatedSite> other = Optional.empty();
+
+    /** Where its calls arrive. */
+    final Map<String, SimulatedSite> addresses = new HashMap<>();
 
     SimulatedSite(Clock clock, long seed) {
         this.clock = clock;
@@ -164,8 +173,25 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     void follow(SimulatedSite primary, Invitation invitation) {
-        other = Optional.of(primary);
+        addresses.put("other:1", primary);
         asStandby.follow("other:1", invitation);
+    }
+
+    /** As {@code site rescue}. Returns what has failed. */
+    List<Rescued> rescue() {
+        var sites = new FormerSites(node);
+        FormerPrimary old = sites.open(Optional.empty(), Optional.empty());
+        List<Rescued> failed = new ArrayList<>();
+        new SiteRescue(node, old, false).run(failed::addAll);
+        failed.removeIf(it -> it.failure().isEmpty());
+        if (failed.isEmpty()) {
+            sites.close(old);
+        }
+        return failed;
+    }
+
+    String fingerprint() {
+        return here.rows().portKey(node.config().network()).fingerprint();
     }
 
     void pass() {
@@ -309,10 +335,12 @@ final class SimulatedSite implements AutoCloseable {
 
         @Override
         public Primary connect(SiteNetwork.Link link) {
+            SimulatedSite other = addresses.get(link.address());
+            if (other == null || !other.fingerprint().equals(link.fingerprint())) {
+                throw new LinkFailure("No answer from " + link.address());
+            }
             return Hook.before(
-                    Primary.class,
-                    other.orElseThrow().served.as(TextForms.format(link.token())),
-                    () -> onLink);
+                    Primary.class, other.served.as(TextForms.format(link.token())), () -> onLink);
         }
     }
 

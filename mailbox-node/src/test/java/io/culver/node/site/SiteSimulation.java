@@ -19,8 +19,6 @@ import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Together;
-import io.culver.node.site.rescue.Rescued;
-import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.Comparison;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.Site;
@@ -391,18 +389,8 @@ final class SiteSimulation {
         act(primary, 6, true);
         act(standby, 3, false);
         act(primary, 3, true);
-        List<Rescued> failed = new ArrayList<>();
-        Runnable rescue =
-                () ->
-                        new SiteRescue(primary.node, false)
-                                .run(some ->
-                                        some.stream()
-                                                .filter(it -> it.failure().isPresent())
-                                                .forEach(failed::add));
-        var _ = unkindly(rescue);
-        failed.clear();
-        rescue.run();
-        assertEquals(List.of(), failed);
+        var _ = unkindly(primary::rescue);
+        assertEquals(List.of(), primary.rescue());
         witness.checkMail(primary);
         pair();
         count("rescue");

@@ -37,7 +37,6 @@ import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.link.Unsent;
-import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.Comparison;
 import io.culver.node.site.store.Completeness;
 import io.culver.node.site.store.LeftOut;
@@ -493,7 +492,7 @@ class StandbyRulesTest {
         standby.asStandby.setPaused(true);
         var _ = standby.asStandby.force(false);
         standby.deliver(ADA, "twice");
-        new SiteRescue(standby.node, false).run(_ -> {});
+        var _ = standby.rescue();
         assertEquals(List.of("first", "once", "twice"), texts(ADA));
     }
 }

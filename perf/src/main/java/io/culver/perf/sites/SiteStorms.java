@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -175,7 +176,13 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
                             victim,
                             () ->
                                     require(
-                                            second.run(new RescueSite(false)).failed() == 0,
+                                            second.run(
+                                                                    new RescueSite(
+                                                                            false,
+                                                                            Optional.empty(),
+                                                                            Optional.empty()))
+                                                            .failed()
+                                                    == 0,
                                             "accounts are not rescued"));
                 }
                 pair(second, first, true);

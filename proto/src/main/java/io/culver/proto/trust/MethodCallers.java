@@ -65,6 +65,7 @@ public final class MethodCallers {
             culver.mailbox.v1.GroupAdministration | any     | | ListGroup
             culver.mailbox.v1.AccountMoves | any     | | ReadAccount WriteAccount HoldAccount
             culver.mailbox.v1.AccountMoves | any     | | ReleaseAccount CheckAccount ReadPast ListPast
+            culver.mailbox.v1.Sites       | any     | | ExchangeFormerPrimaries
             culver.mailbox.v1.Sites       | any     | | Steer ListChanges Confirm FetchAccount FetchSnapshot
             culver.mailbox.v1.Sites       | any     | | FetchContents FetchRow ListKeys Compare MarkRescued
             culver.mailbox.v1.Following   | any     | | Follow OpenAccount

@@ -1,12 +1,16 @@
 package io.culver.node.site.codec;
 
+import io.culver.node.api.RecordJson;
 import io.culver.node.api.TextForms;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.proto.NumberCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.ConfirmSiteRequest;
+import io.culver.proto.mailbox.v1.FormerPrimaryList;
 import io.culver.proto.mailbox.v1.SiteChange;
 import io.culver.proto.mailbox.v1.SiteChanges;
 import io.culver.proto.mailbox.v1.SiteKey;
@@ -34,6 +38,20 @@ public final class SitePassCodec {
                 .setRelease(it.release())
                 .setKeyProbe(OctetsCodec.encode(it.keyProbe()))
                 .build();
+    }
+
+    public static FormerPrimaryList encode(Optional<String> standby, List<FormerPrimary> sites) {
+        return FormerPrimaryList.newBuilder()
+                .setStandby(standby.orElse(""))
+                .addAllSites(sites.stream().map(RecordJson::write).toList())
+                .build();
+    }
+
+    public static List<FormerPrimary> decode(FormerPrimaryList message) {
+        return message.getSitesList().stream()
+                .limit(SiteLimits.FORMER_PRIMARIES)
+                .map(it -> RecordJson.readResult(FormerPrimary.class, it))
+                .toList();
     }
 
     public static SiteKey encode(RecordKey key) {

@@ -11,6 +11,7 @@ import io.culver.model.Octets;
 import io.culver.node.api.TextForms;
 import io.culver.node.site.codec.SiteAccountCodec;
 import io.culver.node.site.codec.SitePassCodec;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
@@ -25,6 +26,7 @@ import io.culver.proto.log.LogText;
 import io.culver.proto.mailbox.v1.FetchSiteAccountRequest;
 import io.culver.proto.mailbox.v1.FetchSiteContentsRequest;
 import io.culver.proto.mailbox.v1.FetchSiteSnapshotRequest;
+import io.culver.proto.mailbox.v1.FormerPrimaryList;
 import io.culver.proto.mailbox.v1.SiteAccount;
 import io.culver.proto.mailbox.v1.SiteChanges;
 import io.culver.proto.mailbox.v1.SiteKeys;
@@ -172,6 +174,23 @@ public final class RemotePrimary implements Primary {
                         action == Primary.Action.SETTLE ? PATIENCE : STEERING,
                         it -> it.steer(request));
         return SitePassCodec.decode(state);
+    }
+
+    @Override
+    public List<FormerPrimary> formerPrimaries(Optional<String> standby, List<FormerPrimary> due) {
+        return call(STEERING, it -> exchange(it, SitePassCodec.encode(standby, due)));
+    }
+
+    private static List<FormerPrimary> exchange(
+            SitesGrpc.SitesBlockingStub site, FormerPrimaryList own) {
+        try {
+            return SitePassCodec.decode(site.exchangeFormerPrimaries(own));
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return List.of();
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.codec.SiteAccountCodec;
 import io.culver.node.site.codec.SitePassCodec;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.transfer.grpc.AccountPartBatches;
@@ -20,6 +21,7 @@ import io.culver.proto.mailbox.v1.ConfirmSiteRequest;
 import io.culver.proto.mailbox.v1.FetchSiteAccountRequest;
 import io.culver.proto.mailbox.v1.FetchSiteContentsRequest;
 import io.culver.proto.mailbox.v1.FetchSiteSnapshotRequest;
+import io.culver.proto.mailbox.v1.FormerPrimaryList;
 import io.culver.proto.mailbox.v1.SiteAccount;
 import io.culver.proto.mailbox.v1.SiteChanges;
 import io.culver.proto.mailbox.v1.SiteDone;
@@ -101,6 +103,16 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
     private static void done(StreamObserver<SiteDone> response, Consumer<Primary> work) {
         call(work);
         Unary.answer(response, SiteDone.getDefaultInstance());
+    }
+
+    @Override
+    public void exchangeFormerPrimaries(
+            FormerPrimaryList request, StreamObserver<FormerPrimaryList> response) {
+        Optional<String> standby = Optional.of(request.getStandby()).filter(it -> !it.isEmpty());
+        List<FormerPrimary> due = SitePassCodec.decode(request);
+        answer(
+                response,
+                it -> SitePassCodec.encode(Optional.empty(), it.formerPrimaries(standby, due)));
     }
 
     @Override

@@ -43,8 +43,8 @@ public interface Primary extends AutoCloseable {
          */
         HAND_OVER,
         /**
-         * Stops the site from serving, if its term is lower than the argument: the caller's term,
-         * in decimal.
+         * Stops the site from serving, unless its term is higher than the argument: the caller's
+         * term, in decimal.
          */
         FENCE,
         /** Returns once no log of a fenced site can change. */
@@ -212,6 +212,15 @@ public interface Primary extends AutoCloseable {
      * it may discard its log of the account.
      */
     void markRescued(AccountId account);
+
+    /**
+     * Returns the former primaries that the site knows of; none if it runs version 0.4.
+     *
+     * @param standby the caller's fingerprint, if it follows this site. A former primary does so
+     *     only after its rescue
+     * @param due the rescues that such a standby knows of
+     */
+    List<FormerPrimary> formerPrimaries(Optional<String> standby, List<FormerPrimary> due);
 
     /** Releases the connection, if there is one. */
     @Override

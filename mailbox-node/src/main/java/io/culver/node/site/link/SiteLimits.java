@@ -60,6 +60,9 @@ public final class SiteLimits {
     /** How often a standby moves the positions of receivers up to those of its primary. */
     public static final Duration RECEIVERS = Duration.ofMinutes(5);
 
+    /** Former primaries that a site remembers. It first forgets those whose rescue has ended. */
+    public static final int FORMER_PRIMARIES = 64;
+
     /** Attempts at a change that others overtake. */
     public static final int ATTEMPTS = 10;
 

@@ -33,7 +33,11 @@ public interface SiteNetwork {
     record PortKey(String certificate, Secret key, String fingerprint) {}
 
     /** How a standby calls its primary. It is stored. */
-    record Link(String address, String fingerprint, Secret token) {}
+    record Link(String address, String fingerprint, Secret token) {
+        public Link at(String other) {
+            return new Link(other, fingerprint, token);
+        }
+    }
 
     boolean hasPort();
 

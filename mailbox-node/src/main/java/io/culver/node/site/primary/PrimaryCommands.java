@@ -7,6 +7,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.backup.Renewals;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteNetwork;
@@ -17,12 +18,16 @@ import io.culver.node.site.store.SiteRows;
 import io.culver.node.site.store.SiteStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /** What an operator does at a primary. Each command can be repeated after a failure. */
 public record PrimaryCommands(
         SiteStore here, SiteNetwork network, NodeEnvironment node, Pause pause) {
-    /** A new invitation for the same name replaces the standby. */
+    /**
+     * A new invitation for the same name replaces the standby. That of a fenced site is for its
+     * rescue.
+     */
     public Invitation add(String name) {
         if (!network.hasPort()) {
             throw new MailException(
@@ -54,6 +59,9 @@ public record PrimaryCommands(
     }
 
     private static void requireRoom(Site site, String name) {
+        if (site.role().isFenced()) {
+            return;
+        }
         Optional<Site.Standby> other =
                 site.require("only a primary can have a standby", SiteRole.PRIMARY)
                         .standby()
@@ -63,6 +71,19 @@ public record PrimaryCommands(
                     MailError.LIMIT,
                     "A primary can have one standby, and this one has " + other.get().name());
         }
+    }
+
+    /**
+     * Takes over the rescues that only the standby knows of, and ends that of the standby itself.
+     */
+    void learnFromStandby(String standby, List<FormerPrimary> due) {
+        String own = here.rows().portKey(network).fingerprint();
+        int term = here.site().known().term();
+        here.formers().merge(due.stream().filter(it -> it.isDue() && it.term() <= term).toList());
+        here.formers().due().stream()
+                .map(FormerPrimary::site)
+                .filter(it -> it.equals(standby) || it.equals(own))
+                .forEach(it -> here.formers().end(it, FormerPrimary.Standing.RESCUED));
     }
 
     public void remove(String name) {

@@ -15,6 +15,7 @@ import io.culver.model.Octets;
 import io.culver.model.Release;
 import io.culver.model.Secret;
 import io.culver.node.record.AccountRecord;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
@@ -106,11 +107,14 @@ public record ServedPrimary(
         var _ = action == Primary.Action.JOIN ? joined(site.current(), argument) : checked();
         return state(
                 switch (action) {
-                    case STATE -> checked(site.current());
+                    case STATE -> called(checked(site.current()));
                     case JOIN -> site.update(it -> joined(it, argument));
                     case HAND_OVER -> site.update(it -> handedOver(checked(it), argument));
-                    case FENCE ->
-                            site.update(it -> fenced(checked(it), Integer.parseInt(argument)));
+                    case FENCE -> {
+                        here().formers().note();
+                        yield called(
+                                site.update(it -> fenced(checked(it), Integer.parseInt(argument))));
+                    }
                     case SETTLE -> {
                         Site fenced = requireFenced(site.current());
                         commands.settle();
@@ -119,6 +123,22 @@ public record ServedPrimary(
                     case RESCUED ->
                             site.update(it -> requireFenced(checked(it)).with(SiteRole.RESCUED));
                 });
+    }
+
+    /** A replaced site refuses a forced promotion while its successor calls. */
+    private Site called(Site site) {
+        if (site.role().isFenced() || site.role() == SiteRole.HANDED_OVER) {
+            here().rows().setLastCall(clock.instant());
+        }
+        return site;
+    }
+
+    @Override
+    public List<FormerPrimary> formerPrimaries(Optional<String> standby, List<FormerPrimary> due) {
+        if (checked().serves() && standby.isPresent()) {
+            commands.learnFromStandby(standby.get(), due);
+        }
+        return here().formers().all();
     }
 
     private Site joined(Site site, String secret) {
@@ -150,8 +170,9 @@ public record ServedPrimary(
         return site.with(SiteRole.HANDED_OVER);
     }
 
+    /** Two sites that were promoted without knowing of each other can have the same term. */
     private static Site fenced(Site site, int term) {
-        return term > site.term()
+        return term > site.term() || (term == site.term() && !site.role().isFenced())
                 ? site.with(SiteRole.FENCED, Optional.empty()).in(site.installation(), term)
                 : site;
     }

@@ -2,16 +2,14 @@ package io.culver.node.site.rescue;
 
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.owner.CallOrigin;
-import io.culver.model.MailError;
-import io.culver.model.MailException;
 import io.culver.model.Octets;
 import io.culver.model.Origin;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.standby.StandbyNode;
-import io.culver.node.site.store.Site;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,22 +26,14 @@ import java.util.stream.Stream;
  * Rescues all accounts of a former primary: first those that it lists as changed, and then all
  * others, as either store may have gone back.
  */
-public record SiteRescue(StandbyNode node, boolean isPreview) {
+public record SiteRescue(StandbyNode node, FormerPrimary old, boolean isPreview) {
     /**
-     * Fences the former primary first, also for a preview.
+     * Needs a former primary that is fenced and settled.
      *
      * @param out gets a few outcomes at a time, or none
      */
     public void run(Consumer<List<Rescued>> out) {
-        Site site = node.here().site().current();
-        if (!site.serves() || !site.wasForced()) {
-            throw new MailException(
-                    MailError.CANNOT,
-                    "Only a site that was promoted with --force has anything to rescue");
-        }
-        Primary former = node.primary();
-        var _ = former.steer(Primary.Action.FENCE, Integer.toString(site.term()));
-        var _ = former.steer(Primary.Action.SETTLE, "");
+        Primary former = node.former(old.site());
         List<Primary.Pending> listed =
                 former.changes(
                                 IntStream.range(0, SiteLimits.PARTS)
@@ -85,9 +75,6 @@ public record SiteRescue(StandbyNode node, boolean isPreview) {
                 keys ->
                         all.accept(
                                 keys.stream().filter(it -> it.isAccount() && !first.contains(it))));
-        if (!isPreview) {
-            var _ = former.steer(Primary.Action.RESCUED, "");
-        }
     }
 
     /** Leaves out the indexes, which follow from other rows. */

@@ -8,9 +8,8 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
-import io.culver.model.Secret;
-import io.culver.node.api.TextForms;
 import io.culver.node.event.feed.LostEvents;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
@@ -40,17 +39,21 @@ public record StandbyCommands(StandbyNode node) {
     public void follow(String address, Invitation invitation) {
         Site before = site().current();
         requireMayFollow(before, invitation);
-        // Only this site can compute it, so the invitation cannot be used again elsewhere.
-        String token =
-                Invitation.hash(
-                        TextForms.format(node.rows().portKey(node.config().network()).key())
-                                + invitation.secret());
-        var link = new SiteNetwork.Link(address, invitation.fingerprint(), Secret.of(token));
+        SiteNetwork.Link link = node.linkBy(invitation, address);
         Primary.State state;
+        List<FormerPrimary> formers;
         try (Primary primary = node.config().network().connect(link)) {
             state = primary.steer(Primary.Action.JOIN, invitation.secret());
+            formers = primary.formerPrimaries(Optional.empty(), List.of());
         }
         node.requireFollowable(state);
+        String own = node.fingerprint();
+        if (before.role().isFenced()
+                && formers.stream().anyMatch(it -> it.isDue() && it.site().equals(own))) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "That primary may lack mail of this site: first run 'culver site rescue' there");
+        }
         if (node.core().secrets().keys().open(state.keyProbe(), new byte[0]).isEmpty()) {
             throw new MailException(
                     MailError.CANNOT,
@@ -58,6 +61,8 @@ public record StandbyCommands(StandbyNode node) {
         }
         node.here().plain().positions().markAsSite();
         node.here().names().beginRecording();
+        node.here().formers().note();
+        new FormerSites(node).learn(formers, Instant.MIN);
         if (!node.rows().link().map(SiteNetwork.Link::token).equals(Optional.of(link.token()))
                 || !before.role().isStandby()) {
             forgetProgress(before.role().isStandby() && state.term() == before.term());
@@ -143,6 +148,11 @@ public record StandbyCommands(StandbyNode node) {
     /** Takes over from a demoted primary, after a last pass. */
     public Site promote() {
         Site before = site().current();
+        if (before.serves() && before.wasForced()) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "This site is the primary already, by force: see 'culver site status' for what it may lack");
+        }
         if (before.serves() && before.promotion().isPresent()) {
             return before;
         }
@@ -170,6 +180,7 @@ public record StandbyCommands(StandbyNode node) {
             node.pause(POLL);
         }
         var _ = primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
+        new FormerSites(node).inherit(primary, node.rows().link().orElseThrow().fingerprint());
         var promotion =
                 new Site.Promotion(
                         node.now(), node.rows().completeness().time(), Site.Numbers.KEPT);
@@ -189,6 +200,11 @@ public record StandbyCommands(StandbyNode node) {
     public Site force(boolean renews) {
         Site before = site().current();
         if (before.serves() && before.wasForced()) {
+            if (renews && !before.promotion().orElseThrow().renews()) {
+                throw new MailException(
+                        MailError.CANNOT,
+                        "This site was promoted without --resync: run 'culver account resync --all' instead");
+            }
             return before;
         }
         var _ =
@@ -204,7 +220,12 @@ public record StandbyCommands(StandbyNode node) {
                     MailError.CANNOT,
                     "The primary answers: demote it and promote without --force, or run 'culver site pause' if you cannot trust it");
         }
-        if (node.core().copy().since().isPresent() || !before.role().isStandby()) {
+        boolean isCopy = node.core().copy().since().isPresent();
+        if (!before.role().isStandby() && !isCopy) {
+            requireNoSuccessor();
+        }
+        node.here().formers().note();
+        if (isCopy || !before.role().isStandby()) {
             node.rows().setLink(Optional.empty()); // a rehearsal must never fence the primary
         }
         var promotion =
@@ -214,6 +235,26 @@ public record StandbyCommands(StandbyNode node) {
                         renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
         new LostEvents(node.here().plainAccounts().registry(), node.core().node().clock()).record();
         return site().update(site -> inNextTerm(site, before.role()).with(promotion));
+    }
+
+    /** Waits for a call, as this site may just have started. */
+    private void requireNoSuccessor() {
+        Instant recently = node.now().minus(SiteLimits.START_WAIT);
+        for (Duration left = SiteLimits.START_WAIT;
+                left.isPositive();
+                left = left.minusSeconds(1)) {
+            if (node.rows()
+                    .lastCall()
+                    .filter(it ->
+                            it.isAfter(recently)
+                                    && !it.isAfter(node.now().plus(SiteLimits.START_WAIT)))
+                    .isPresent()) {
+                throw new MailException(
+                        MailError.CANNOT,
+                        "Another site is the primary, and has just called this one: follow it, and then switch as planned");
+            }
+            node.pause(Duration.ofSeconds(1));
+        }
     }
 
     /** A primary without a standby, of the same installation. */

@@ -5,6 +5,10 @@ import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.work.Step;
 import io.culver.model.Release;
+import io.culver.model.Secret;
+import io.culver.node.api.TextForms;
+import io.culver.node.site.link.FormerPrimary;
+import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteConfig;
@@ -15,8 +19,8 @@ import io.culver.node.site.store.SiteRows;
 import io.culver.node.site.store.SiteStore;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeUnit;
@@ -29,7 +33,10 @@ public final class StandbyNode {
     private final SiteConfig config;
     private final Pause pause;
     private final AtomicLong copyAllowedAt = new AtomicLong(System.nanoTime());
-    private Optional<Map.Entry<SiteNetwork.Link, Primary>> connected = Optional.empty();
+
+    /** By the fingerprint of the site. */
+    private final Map<String, Map.Entry<SiteNetwork.Link, Primary>> connected = new HashMap<>();
+
     private boolean isClosed;
 
     public StandbyNode(SiteParts core, SiteRecords records, SiteConfig config, Pause pause) {
@@ -98,22 +105,56 @@ public final class StandbyNode {
      * none, or this store is a copy.
      */
     public Primary primary() {
+        requireOriginal();
+        return connect(
+                rows().link().orElseThrow(() -> new LinkFailure("This site knows no other one")));
+    }
+
+    /** The same for a {@link FormerPrimary#site}, at the address that is stored now. */
+    public Primary former(String site) {
+        requireOriginal();
+        return connect(
+                here().formers()
+                        .find(site)
+                        .flatMap(FormerPrimary::link)
+                        .orElseThrow(() ->
+                                new LinkFailure("This site has no link to the former primary")));
+    }
+
+    void requireOriginal() {
         if (core.copy().since().isPresent()) {
             throw new LinkFailure("This store is a copy of a backup, and calls no other site");
         }
-        return connect(
-                rows().link().orElseThrow(() -> new LinkFailure("This site knows no other one")));
+    }
+
+    /** Of this site's port. */
+    String fingerprint() {
+        return rows().portKey(config.network()).fingerprint();
+    }
+
+    /** Only this site can compute the token, so the invitation cannot be used again elsewhere. */
+    SiteNetwork.Link linkBy(Invitation invitation, String address) {
+        String token =
+                Invitation.hash(
+                        TextForms.format(rows().portKey(config.network()).key())
+                                + invitation.secret());
+        return new SiteNetwork.Link(address, invitation.fingerprint(), Secret.of(token));
     }
 
     private synchronized Primary connect(SiteNetwork.Link link) {
         if (isClosed) {
             throw new CancellationException("The node is stopping");
         }
-        if (connected.filter(it -> it.getKey().equals(link)).isEmpty()) {
-            connected.ifPresent(it -> it.getValue().close());
-            connected = Optional.of(Map.entry(link, config.network().connect(link)));
+        Map.Entry<SiteNetwork.Link, Primary> open = connected.get(link.fingerprint());
+        if (open != null && open.getKey().equals(link)) {
+            return open.getValue();
         }
-        return connected.orElseThrow().getValue();
+        Primary next = config.network().connect(link);
+        connected.put(link.fingerprint(), Map.entry(link, next));
+        if (open != null) {
+            open.getValue().close();
+        }
+        return next;
     }
 
     /** Fails with a {@link LinkFailure} unless what this primary sends can be believed. */
@@ -131,6 +172,6 @@ public final class StandbyNode {
 
     public synchronized void close() {
         isClosed = true;
-        connected.ifPresent(it -> it.getValue().close());
+        connected.values().forEach(it -> it.getValue().close());
     }
 }

@@ -52,8 +52,22 @@ public record Site(
      * How a site has become the primary.
      *
      * @param complete its time of completeness then
+     * @param renewed whether the numbers were {@link Numbers#RENEWING} before they were all skipped
      */
-    public record Promotion(Instant time, Optional<Instant> complete, Numbers numbers) {}
+    public record Promotion(
+            Instant time, Optional<Instant> complete, Numbers numbers, boolean renewed) {
+        public Promotion(Instant time, Optional<Instant> complete, Numbers numbers) {
+            this(time, complete, numbers, false);
+        }
+
+        public boolean renews() {
+            return renewed || numbers == Numbers.RENEWING;
+        }
+
+        public Promotion allSkipped() {
+            return new Promotion(time, complete, Numbers.SKIPPED, renews());
+        }
+    }
 
     public boolean serves() {
         return role == SiteRole.PRIMARY;

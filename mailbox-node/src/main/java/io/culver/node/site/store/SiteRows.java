@@ -88,6 +88,22 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
         var _ = links().update("link", _ -> link);
     }
 
+    /** When a later primary has last called this site. It is stored. */
+    public record Called(Instant time) {}
+
+    private Table<Called> calls() {
+        return new Table<>(registry, SECTION, Called.class);
+    }
+
+    public Optional<Instant> lastCall() {
+        return calls().findIfSound("called").map(Called::time);
+    }
+
+    public void setLastCall(Instant time) {
+        var _ = calls().deleteIfDamaged("called");
+        var _ = calls().update("called", _ -> Optional.of(new Called(time)));
+    }
+
     private Table<StandbyReport> reports() {
         return new Table<>(registry, PASSES, StandbyReport.class);
     }

@@ -15,8 +15,8 @@ public final class SiteSections {
             new Section(
                     "site",
                     "a fact",
-                    "the role; the key of the port; how to call the other site",
-                    Bound.readByName("3"),
+                    "the role; the key of the port; how to call other sites; due rescues",
+                    Bound.readByName("5"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
     static final Section PASSES =

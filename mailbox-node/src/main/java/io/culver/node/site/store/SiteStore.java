@@ -22,6 +22,7 @@ public final class SiteStore {
     private final Catalogue catalogue;
     private final SiteRows rows;
     private final KnownSite site;
+    private final FormerPrimaries formers;
     private final ChangeList changes;
     private final SkippedNumbers numbers;
     private final Store guarded;
@@ -45,6 +46,7 @@ public final class SiteStore {
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
         site = new KnownSite(rows.sites(), plain.positions(), node.clock(), isOnlyNode);
+        formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
         numbers =
                 new SkippedNumbers(
@@ -117,6 +119,10 @@ public final class SiteStore {
 
     public SiteRows rows() {
         return rows;
+    }
+
+    public FormerPrimaries formers() {
+        return formers;
     }
 
     public KnownSite site() {
