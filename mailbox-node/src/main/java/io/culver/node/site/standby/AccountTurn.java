@@ -95,59 +95,131 @@ final class AccountTurn implements LogCopy.Watcher {
                         row.key(), name, cause, reason, complete, List.copyOf(missing), copied));
     }
 
+    /**
+     * What this site has before the primary is asked. Each write expects it, so that an old answer
+     * cannot replace a newer one.
+     */
+    private record Own(
+            Optional<DirectoryEntry> entry,
+            Optional<AccountRecord> record,
+            Unsent unsent,
+            Optional<Head> head) {}
+
+    /** What both sites have. */
+    private record Both(Own own, Primary.Account there) {}
+
     private void follow(boolean withRecord) {
-        Optional<DirectoryEntry> entry = node.here().entry(account);
-        name = entry.map(DirectoryEntry::login).or(() -> name);
-        Optional<AccountRecord> own =
-                entry.filter(_ -> withRecord)
-                        .map(it -> node.records().record(it, Optional.empty()));
-        Unsent unsent = node.records().unsent(account);
-        Optional<Head> head = node.store().accountLog().head(account);
-        Primary.Account there =
-                primary.account(
-                        account,
-                        head.flatMap(it -> it.hash().map(hash -> new EntryId(it.seq(), hash))),
-                        withRecord || entry.isEmpty());
-        reached = Optional.of(there.head().map(EntryId::seq).orElse(new ModSeq(Long.MAX_VALUE)));
-        if (!withRecord
-                && (there.standing() != Primary.Standing.OPEN
-                        || there.relation() != ShippedLog.Relation.CONTINUES)) {
-            follow(true);
-            return;
+        Both both = ask(read(withRecord));
+        if (!withRecord && !isOrdinary(both.there)) {
+            both = ask(read(true));
         }
-        there.record().ifPresent(this::recognize);
-        boolean isHere = entry.isPresent() || node.here().has(account);
-        complete = complete.filter(_ -> isHere);
-        isErased = there.standing() == Primary.Standing.DELETED && there.record().isEmpty();
-        if (givesUp(there, head, isHere)) {
+        Verdict verdict = decide(both);
+        if (verdict.deletesCopy()) {
             discard();
-            follow(true);
-            return;
+            both = ask(read(true));
+            verdict = decide(both);
         }
-        if (isDiscarded()) {
+        if (isDiscarded() && !verdict.deletesCopy()) {
             row.store(leftOut(LeftOut.Cause.UNFINISHED, "It is being copied"));
         }
-        if (there.standing() == Primary.Standing.ARRIVING && entry.isPresent()) {
-            throw new Stop(LeftOut.Cause.FAILED, "The primary is replacing it");
+        switch (verdict) {
+            case CONTINUE, COPY -> write(both.own, both.there, verdict == Verdict.COPY);
+            case SKIP -> {}
+            case COPY_ANEW, ERASE -> throw new Stop(LeftOut.Cause.DISCARDED, "It is copied anew");
+            case LEAVE_OUT_REPLACED ->
+                    throw new Stop(LeftOut.Cause.FAILED, "The primary is replacing it");
+            case LEAVE_OUT_FORKED ->
+                    throw new Stop(
+                            LeftOut.Cause.FORKED,
+                            "The primary has another history of it, as after a restore" + REINIT);
+            case LEAVE_OUT_SWEPT ->
+                    throw new Stop(
+                            LeftOut.Cause.FORKED,
+                            "The primary no longer has the changes that follow" + REINIT);
         }
-        if (there.standing() == Primary.Standing.ARRIVING
-                || (isErased && (!isHere || head.isEmpty()))) {
-            return;
+    }
+
+    /** Whether it can be followed without its record. */
+    private static boolean isOrdinary(Primary.Account there) {
+        return there.standing() == Primary.Standing.OPEN
+                && there.relation() == ShippedLog.Relation.CONTINUES;
+    }
+
+    private Own read(boolean withRecord) {
+        Optional<DirectoryEntry> entry = node.here().entry(account);
+        name = entry.map(DirectoryEntry::login).or(() -> name);
+        return new Own(
+                entry,
+                entry.filter(_ -> withRecord).map(this::recordOf),
+                node.records().unsent(account),
+                node.store().accountLog().head(account));
+    }
+
+    private AccountRecord recordOf(DirectoryEntry entry) {
+        return node.records().record(entry, Optional.empty());
+    }
+
+    private Both ask(Own own) {
+        Optional<EntryId> known =
+                own.head.flatMap(it -> it.hash().map(hash -> new EntryId(it.seq(), hash)));
+        Primary.Account there =
+                primary.account(account, known, own.record.isPresent() || own.entry.isEmpty());
+        reached = Optional.of(there.head().map(EntryId::seq).orElse(new ModSeq(Long.MAX_VALUE)));
+        return new Both(own, there);
+    }
+
+    private Verdict decide(Both both) {
+        both.there.record().ifPresent(this::recognize);
+        var there =
+                new Verdict.There(
+                        both.there.standing(),
+                        both.there.relation(),
+                        both.there.record().isPresent());
+        isErased = there.isErased();
+        Verdict.Name named = nameOf(both.own);
+        complete = complete.filter(_ -> named != Verdict.Name.NONE);
+        // This reads the whole account, so only where it can matter.
+        boolean isExpendable =
+                there.differs()
+                        && named != Verdict.Name.NONE
+                        && !isDiscarded()
+                        && both.own.head.filter(it -> isRescued(it) || neverHadMail()).isPresent();
+        Verdict.Log log = both.own.head.map(AccountTurn::logOf).orElse(Verdict.Log.NONE);
+        return Verdict.of(new Verdict.Here(named, log, mark(), isExpendable), there);
+    }
+
+    private Verdict.Name nameOf(Own own) {
+        if (own.entry.isPresent()) {
+            return Verdict.Name.LIVE;
         }
-        requireContinued(there.relation());
+        return node.here().has(account) ? Verdict.Name.DELETED : Verdict.Name.NONE;
+    }
+
+    private static Verdict.Log logOf(Head head) {
+        if (head.isFollowing()) {
+            return Verdict.Log.BEGUN;
+        }
+        return head.isClosed() ? Verdict.Log.CLOSED : Verdict.Log.OPEN;
+    }
+
+    private Verdict.Mark mark() {
+        if (row.stored().isEmpty()) {
+            return Verdict.Mark.NONE;
+        }
+        return isDiscarded() ? Verdict.Mark.DISCARDED : Verdict.Mark.LEFT_OUT;
+    }
+
+    private void write(Own own, Primary.Account there, boolean isFirst) {
         var records = new RecordCopy(node);
         RecordCopy.require(
-                records.writeUnsent(account, unsent, there.unsent())
+                records.writeUnsent(account, own.unsent, there.unsent())
                         || records.writeUnsent(
                                 account, node.records().unsent(account), there.unsent()));
-        followLog(there, head, !isHere);
+        followLog(there, own.head, isFirst);
         there.record()
-                .ifPresent(it ->
-                        records.write(
-                                own.orElseGet(
-                                        () -> node.records().record(it.entry(), Optional.empty())),
-                                it));
-        finish(there, entry);
+                .ifPresent(
+                        it -> records.write(own.record.orElseGet(() -> recordOf(it.entry())), it));
+        finish(there, own.entry);
     }
 
     private void recognize(AccountRecord record) {
@@ -161,24 +233,6 @@ final class AccountTurn implements LogCopy.Watcher {
                     .record(account, record.entry().login()); // in case that its row is damaged
             name = Optional.of(record.entry().login());
         }
-    }
-
-    /** Whether the log here has nothing that must be kept, and is in the way. */
-    private boolean givesUp(Primary.Account there, Optional<Head> own, boolean isHere) {
-        if (own.isEmpty()) {
-            return isHere && there.record().isPresent();
-        }
-        Head head = own.get();
-        boolean differs = there.relation() != ShippedLog.Relation.CONTINUES;
-        if (!isHere) {
-            return there.record().isPresent()
-                    ? differs || head.isClosed() || isDiscarded()
-                    : head.isFollowing() || row.stored().isPresent();
-        }
-        if (isDiscarded() && (differs || there.record().isPresent())) {
-            return true;
-        }
-        return differs && (isRescued(head) || neverHadMail());
     }
 
     /** Counts only until the account was complete once. Later, the primary could make up a fork. */
@@ -204,17 +258,6 @@ final class AccountTurn implements LogCopy.Watcher {
         names.forget(account);
         new LogCopy(node, primary, account, true, this).remove();
         node.rows().setRescued(account, Optional.empty());
-    }
-
-    private static void requireContinued(ShippedLog.Relation relation) {
-        if (relation != ShippedLog.Relation.CONTINUES) {
-            throw new Stop(
-                    LeftOut.Cause.FORKED,
-                    (relation == ShippedLog.Relation.FORKED
-                                    ? "The primary has another history of it, as after a restore"
-                                    : "The primary no longer has the changes that follow")
-                            + REINIT);
-        }
     }
 
     private void followLog(Primary.Account there, Optional<Head> own, boolean isFirst) {
