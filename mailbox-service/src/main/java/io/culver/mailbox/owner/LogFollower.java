@@ -4,6 +4,7 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.StoredOutline;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.RecentMarks;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.limits.RetentionLimits;
@@ -22,7 +23,7 @@ import java.util.Optional;
 
 /**
  * Appends entries of another site unchanged, after it has checked that they follow the log and can
- * be applied.
+ * be applied. As for a delivery, the outline is enough unless an entry concerns existing messages.
  */
 public final class LogFollower {
     /** More than one call can add. */
@@ -48,29 +49,72 @@ public final class LogFollower {
     }
 
     /**
-     * Returns the state after the entries, whose contents must be stored. Fails with {@code
-     * INVALID} if they do not follow; with {@code LIMIT} if a checkpoint would have to drop a part
-     * of the past.
+     * Returns the state after the entries, maybe without its messages. Their contents must be
+     * stored. Fails with {@code INVALID} if they do not follow; with {@code LIMIT} if a checkpoint
+     * would have to drop a part of the past.
      */
     public AccountState append(List<Octets> entries) {
-        LoadedAccount now = damaged.watch(account, () -> timeline.catchUp(timeline.head()));
-        for (int done = 0; done < entries.size(); ) {
-            if (checkpointer.installedAt(now.head()).retained().archives().size()
-                    >= RetentionLimits.ARCHIVES - SPARE_ARCHIVES) {
-                throw new MailException(
-                        MailError.LIMIT, "It has more changes than its history can hold");
+        List<EntryCodec.Linked> decoded = entries.stream().map(EntryCodec::decode).toList();
+        int done = 0;
+        Optional<OutlinedAccount> outline = damaged.watch(account, () -> outlineFor(decoded));
+        LoadedAccount now = outline.map(OutlinedAccount::base).orElseGet(this::current);
+        while (done < entries.size()) {
+            // Only a checkpoint adds archives, so an outline saves this read until the next one.
+            if (outline.isEmpty() || now.tailEntries() == 0) {
+                requireRoomForArchives(now.head());
             }
-            done += commitSome(now, entries.subList(done, entries.size()));
-            if (checkpointer.isDue(timeline.loaded())) {
+            done +=
+                    commitSome(
+                            now,
+                            outline.map(OutlinedAccount::outline),
+                            entries.subList(done, entries.size()));
+            outline = timeline.knownOutline().filter(it -> !checkpointer.isDue(it.base()));
+            if (outline.isEmpty() && checkpointer.isDue(loaded())) {
                 checkpointer.checkpoint(1);
             }
-            now = timeline.loaded();
+            now = outline.map(OutlinedAccount::base).orElseGet(this::loaded);
         }
         return now.state();
     }
 
-    /** Returns how many it has appended. */
-    private int commitSome(LoadedAccount base, List<Octets> entries) {
+    private LoadedAccount loaded() {
+        return damaged.watch(account, timeline::loaded);
+    }
+
+    private LoadedAccount current() {
+        return damaged.watch(account, () -> timeline.catchUp(timeline.head()));
+    }
+
+    /**
+     * Absent if the whole account is loaded or needed. Reads nothing if the entries follow the
+     * known outline.
+     */
+    private Optional<OutlinedAccount> outlineFor(List<EntryCodec.Linked> entries) {
+        if (!entries.stream().allMatch(it -> Outline.canApply(it.entry().change()))) {
+            return Optional.empty();
+        }
+        Optional<EntryHash> before =
+                entries.stream().findFirst().map(EntryCodec.Linked::predecessor);
+        return timeline.knownOutline()
+                .filter(it -> it.head().hash().equals(before))
+                .or(() -> timeline.outline(true));
+    }
+
+    private void requireRoomForArchives(Head head) {
+        if (checkpointer.installedAt(head).retained().archives().size()
+                >= RetentionLimits.ARCHIVES - SPARE_ARCHIVES) {
+            throw new MailException(
+                    MailError.LIMIT, "It has more changes than its history can hold");
+        }
+    }
+
+    /**
+     * Returns how many it has appended.
+     *
+     * @param known present if the base has no messages
+     */
+    private int commitSome(LoadedAccount base, Optional<Outline> known, List<Octets> entries) {
+        Optional<Outline> outline = known;
         AccountState state = base.state();
         EntryHash hash = base.head().predecessor(account);
         int count = 0;
@@ -85,7 +129,9 @@ public final class LogFollower {
                             || octets > MailboxLimits.COMMIT_OCTETS)) {
                 break;
             }
-            state = apply(state, hash, linked);
+            AccountState after = apply(state, hash, linked);
+            outline = outline.map(it -> it.followedBy(after));
+            state = outline.map(Outline::state).orElse(after);
             hash = EntryHash.of(stored);
             count++;
             if (isLife) {
@@ -93,18 +139,27 @@ public final class LogFollower {
                 return count;
             }
         }
+        commit(
+                base,
+                entries.subList(0, count),
+                outline.isPresent() ? outline.get() : Outline.of(state));
+        return count;
+    }
+
+    /** Stores the outline with the entries, so that the next ones need not load the account. */
+    private void commit(LoadedAccount base, List<Octets> entries, Outline after) {
+        EntryHash hash = EntryHash.of(entries.getLast());
+        long tail = base.tailOctets() + entries.stream().mapToLong(Octets::size).sum();
         // The other site's marks are not in its log, and its sessions may know all these messages.
-        Optional<Octets> marks =
-                StoredOutline.NONE.with(RecentMarks.aboveAll(state)).encode(account);
-        var commit =
-                new Commit(
-                        new CommitId(environment.newId()), entries.subList(0, count), hash, marks);
+        RecentMarks marks = RecentMarks.aboveAll(after.state());
+        Optional<Octets> stored =
+                new StoredOutline(after, Optional.of(hash), tail, marks).encode(account);
+        var commit = new Commit(new CommitId(environment.newId()), entries, hash, stored);
         if (!(new Committer(account, environment).append(base.head(), commit)
                 instanceof AppendOutcome.Appended(Head head))) {
             throw notWritten();
         }
-        var _ = timeline.catchUp(head);
-        return count;
+        timeline.followed(new OutlinedAccount(after, head, tail, marks));
     }
 
     private AccountState apply(AccountState state, EntryHash hash, EntryCodec.Linked linked) {

@@ -156,11 +156,13 @@ final class Timeline {
             return;
         }
         environment.metrics().outlineRead();
-        Set<MailboxId> all =
-                found.get().outline().state().mailboxes().stream()
-                        .map(MailboxState::id)
-                        .collect(Collectors.toSet());
-        publish(found.get(), all);
+        publish(found.get(), mailboxesOf(found.get()));
+    }
+
+    private static Set<MailboxId> mailboxesOf(OutlinedAccount account) {
+        return account.outline().state().mailboxes().stream()
+                .map(MailboxState::id)
+                .collect(Collectors.toSet());
     }
 
     private void publish(OutlinedAccount next, Set<MailboxId> changed) {
@@ -263,6 +265,19 @@ final class Timeline {
                 }
             } else if (now.head().endsAtSameEntryAs(group.base().head())) {
                 publish(group.appliedTo(now, commit), group.changedMailboxes());
+            }
+            return after;
+        });
+    }
+
+    /** Applies a commit with the entries of another site, without loading the account. */
+    void followed(OutlinedAccount after) {
+        locked(() -> {
+            OutlinedAccount before = outlined;
+            if (loaded != null) {
+                var _ = catchUp(after.head());
+            } else if (before == null || after.head().seq().isAfter(before.head().seq())) {
+                publish(after, mailboxesOf(after));
             }
             return after;
         });
