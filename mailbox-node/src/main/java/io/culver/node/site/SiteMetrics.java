@@ -33,6 +33,7 @@ final class SiteMetrics {
                 .register(meters);
         Gauge.builder("culver_site_rescues_due", () -> rescuesDue).register(meters);
         meters.counter("culver_site_differences_total");
+        meters.counter("culver_site_turns_total");
     }
 
     void setRescuesDue(int count) {

@@ -9,7 +9,9 @@ import io.culver.model.LoginName;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.standby.Comparison;
+import io.culver.node.site.standby.Fetchers;
 import io.culver.node.site.standby.FormerSites;
+import io.culver.node.site.standby.NodeFetchers;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.Site;
@@ -34,6 +36,7 @@ final class SiteRounds {
     private final SiteMetrics metrics;
     private final AllAccounts all;
     private final AccountJob skip;
+    private final Fetchers fetchers;
     private final AtomicBoolean isStarted = new AtomicBoolean();
     private volatile int backlog;
 
@@ -43,6 +46,7 @@ final class SiteRounds {
     SiteRounds(StandbyNode node, AllAccounts all) {
         this.node = node;
         this.all = all;
+        fetchers = new NodeFetchers(node, all.jobs());
         metrics = new SiteMetrics(node);
         skip =
                 all.jobs()
@@ -112,7 +116,7 @@ final class SiteRounds {
             return;
         }
         try {
-            new StandbyPass(node, parts).run(it -> backlog = it);
+            new StandbyPass(node, parts, fetchers).run(it -> backlog = it);
             trouble = Optional.empty();
         } catch (RuntimeException failure) {
             if (follows()) {

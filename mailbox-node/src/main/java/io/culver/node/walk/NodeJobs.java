@@ -114,7 +114,10 @@ public final class NodeJobs {
     }
 
     private void runHere(AccountJob job, JobOrder order, Consumer<News> out) {
-        Executor turn = job.kind() == AccountJob.Kind.STORE ? node.background() : Runnable::run;
+        Executor turn =
+                job.kind() == AccountJob.Kind.STORE
+                        ? node.background()
+                        : work -> Step.pause(0, work);
         turn.execute(() -> job.run(order, it -> Step.pause(0, () -> out.accept(it))));
         node.meters().counter("culver_account_jobs_total", "kind", job.name()).increment();
     }

@@ -119,11 +119,18 @@ final class Site implements AutoCloseable {
     SiteStatus awaitPass() {
         Instant now = clock.instant();
         try {
-            Eventually.eventually(() -> status().complete().filter(now::isBefore).isPresent());
+            Eventually.eventually(() -> hasPassed(status(), now));
         } catch (AssertionError late) {
             throw new AssertionError(status().toString(), late);
         }
         return status();
+    }
+
+    /** On a busy machine, any turn can outlast its pass. */
+    private static boolean hasPassed(SiteStatus status, Instant time) {
+        return status.complete().filter(time::isBefore).isPresent()
+                && status.exceptions().stream()
+                        .noneMatch(it -> it.reason().equals("It is being copied"));
     }
 
     /** Waits until this primary knows that its standby lacks nothing. */

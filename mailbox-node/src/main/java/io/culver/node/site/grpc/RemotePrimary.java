@@ -17,13 +17,11 @@ import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteNetwork;
-import io.culver.node.transfer.grpc.AccountPartCodec;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.log.LogText;
-import io.culver.proto.mailbox.v1.FetchSiteAccountRequest;
 import io.culver.proto.mailbox.v1.FetchSiteContentsRequest;
 import io.culver.proto.mailbox.v1.FetchSiteSnapshotRequest;
 import io.culver.proto.mailbox.v1.FormerPrimaryList;
@@ -48,6 +46,7 @@ import io.grpc.stub.BlockingClientCall;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -211,13 +210,27 @@ public final class RemotePrimary implements Primary {
 
     @Override
     public Primary.Account account(AccountId account, Optional<EntryId> known, boolean withRecord) {
-        var request =
-                FetchSiteAccountRequest.newBuilder()
-                        .setAccountId(IdCodec.encode(account))
-                        .setWithRecord(withRecord);
-        known.ifPresent(it -> request.setKnown(SiteAccountCodec.encode(it)));
-        SiteAccount found = call(PATIENCE, it -> it.fetchAccount(request.build()));
+        var request = BatchCodec.encode(new Primary.Wanted(account, known, withRecord));
+        SiteAccount found = call(PATIENCE, it -> it.fetchAccount(request));
         return SiteAccountCodec.decode(found);
+    }
+
+    @Override
+    public Map<AccountId, Primary.Fetched> accounts(List<Primary.Wanted> wanted) {
+        return call(PATIENCE, it -> fetchAccounts(it, wanted));
+    }
+
+    /** Tries it each time, as one address can lead to nodes of two versions. */
+    private static Map<AccountId, Primary.Fetched> fetchAccounts(
+            SitesGrpc.SitesBlockingStub stub, List<Primary.Wanted> wanted) {
+        try {
+            return BatchCodec.decode(stub.fetchAccounts(BatchCodec.encode(wanted)));
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return Map.of();
+        }
     }
 
     @Override
@@ -239,16 +252,7 @@ public final class RemotePrimary implements Primary {
                         .setAccountId(IdCodec.encode(account))
                         .addAllEmailIds(emails.stream().map(EmailId::value).toList())
                         .build();
-        stream(
-                it -> it.fetchContents(request),
-                parts ->
-                        AccountPartCodec.decode(
-                                parts,
-                                part -> {
-                                    if (part instanceof AccountPart.Content content) {
-                                        out.accept(content);
-                                    }
-                                }));
+        stream(it -> it.fetchContents(request), parts -> BatchCodec.decode(parts, out));
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.grpc.Streaming;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
-import io.culver.model.EntryId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.codec.SiteAccountCodec;
@@ -19,10 +18,12 @@ import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AccountParts;
 import io.culver.proto.mailbox.v1.ConfirmSiteRequest;
 import io.culver.proto.mailbox.v1.FetchSiteAccountRequest;
+import io.culver.proto.mailbox.v1.FetchSiteAccountsRequest;
 import io.culver.proto.mailbox.v1.FetchSiteContentsRequest;
 import io.culver.proto.mailbox.v1.FetchSiteSnapshotRequest;
 import io.culver.proto.mailbox.v1.FormerPrimaryList;
 import io.culver.proto.mailbox.v1.SiteAccount;
+import io.culver.proto.mailbox.v1.SiteAccounts;
 import io.culver.proto.mailbox.v1.SiteChanges;
 import io.culver.proto.mailbox.v1.SiteDone;
 import io.culver.proto.mailbox.v1.SiteKey;
@@ -142,18 +143,20 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
     @Override
     public void fetchAccount(
             FetchSiteAccountRequest request, StreamObserver<SiteAccount> response) {
-        Optional<EntryId> known =
-                request.hasKnown()
-                        ? Optional.of(SiteAccountCodec.decode(request.getKnown()))
-                        : Optional.empty();
+        Primary.Wanted one = BatchCodec.decode(request);
         answer(
                 response,
                 it ->
                         SiteAccountCodec.encode(
-                                it.account(
-                                        IdCodec.accountId(request.getAccountId()),
-                                        known,
-                                        request.getWithRecord())));
+                                it.account(one.account(), one.known(), one.withRecord())));
+    }
+
+    @Override
+    public void fetchAccounts(
+            FetchSiteAccountsRequest request, StreamObserver<SiteAccounts> response) {
+        List<Primary.Wanted> wanted =
+                request.getAccountsList().stream().map(BatchCodec::decode).toList();
+        answer(response, it -> BatchCodec.encode(it.accounts(wanted)));
     }
 
     @Override

@@ -23,9 +23,9 @@ import java.util.function.Consumer;
  * promotion, the new primary uses the same calls to fence and rescue the former one. No call writes
  * mail.
  *
- * <p>A pass calls {@link #changes}, fetches what that lists with {@link #account}, {@link
- * #snapshot}, {@link #contents} and {@link #row}, and ends with {@link #confirm}. A comparison
- * calls {@link #keys} and {@link #compare}. Roles change through {@link #steer}.
+ * <p>A pass calls {@link #changes}, fetches what that lists with {@link #accounts}, {@link
+ * #account}, {@link #snapshot}, {@link #contents} and {@link #row}, and ends with {@link #confirm}.
+ * A comparison calls {@link #keys} and {@link #compare}. Roles change through {@link #steer}.
  *
  * <p>Each call can fail with a {@link LinkFailure}. {@code sites.proto} has the messages.
  * Thread-safe.
@@ -139,6 +139,16 @@ public interface Primary extends AutoCloseable {
             Unsent unsent,
             boolean isRescued) {}
 
+    /** The arguments of {@link #account}. */
+    record Wanted(AccountId account, Optional<EntryId> known, boolean withRecord) {}
+
+    /**
+     * An account with its new mail.
+     *
+     * @param contents of its entries, as {@link #contents} sends them; none if they are large
+     */
+    record Fetched(Account account, List<AccountPart.Content> contents) {}
+
     /**
      * What one site has of an account or a record, for a comparison.
      *
@@ -178,6 +188,13 @@ public interface Primary extends AutoCloseable {
      * @param withRecord whether it also wants the {@link AccountRecord}
      */
     Account account(AccountId account, Optional<EntryId> known, boolean withRecord);
+
+    /**
+     * As {@link #account} and {@link #contents}, for up to {@link SiteLimits#BATCH} accounts. The
+     * caller must request each account that is missing by itself: it has failed, the response was
+     * full, or the primary runs version 0.4.
+     */
+    Map<AccountId, Fetched> accounts(List<Wanted> wanted);
 
     /**
      * Returns one state of an account, without the contents of its messages.

@@ -4,7 +4,9 @@ import java.time.Duration;
 
 /** The bounds and times of a pair of sites. */
 public final class SiteLimits {
-    /** The parts in which the nodes of a standby divide their work. It is stored. */
+    /**
+     * The parts that have passes and times of their own. All nodes fetch for each. It is stored.
+     */
     public static final int PARTS = 32;
 
     /** How often a node reads the role, and a promoted site calls the former primary. */
@@ -33,8 +35,33 @@ public final class SiteLimits {
     /** States that a primary has in memory for copies. */
     public static final int SNAPSHOTS = 4;
 
-    /** After this time, a pass leaves the rest of an account to the next ones. */
-    public static final Duration TURN = Duration.ofSeconds(10);
+    /** Accounts that one call fetches. */
+    public static final int BATCH = 128;
+
+    /** Accounts that a node has requested and not yet written. */
+    public static final int UNDER_WAY = 4 * BATCH;
+
+    /**
+     * Entries and contents that such a call brings, for each account on average: 64 MiB under way.
+     */
+    public static final int BROUGHT_OCTETS = 128 << 10;
+
+    /** The contents of one account that such a call brings. More need a call of their own. */
+    public static final int BROUGHT_CONTENTS = 256 << 10;
+
+    /** After this time, a pass leaves an account out, and no longer waits for its turn. */
+    public static final Duration TURN = Duration.ofSeconds(3);
+
+    /**
+     * Turns that continue on a node after their passes. Further ones stop after their next message.
+     */
+    public static final int DETACHED = 32;
+
+    /** After this time, such a turn stores its progress. A later pass resumes it. */
+    public static final Duration DETACHED_TURN = Duration.ofMinutes(1);
+
+    /** Accounts and records with a lasting trouble that one pass tries again. */
+    public static final int RETRIED = 32;
 
     /**
      * Accounts and records that one part may leave out. With more, its time of completeness does

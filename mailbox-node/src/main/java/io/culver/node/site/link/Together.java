@@ -24,6 +24,10 @@ public final class Together {
         ScopedValue.where(IN_TURN, true).run(work);
     }
 
+    public static boolean isInTurn() {
+        return IN_TURN.isBound();
+    }
+
     /** After a failure, begins no further step, waits for the others, and throws it. */
     public static <T, R> List<R> map(List<T> values, Function<T, R> step) {
         if (values.size() <= 1 || IN_TURN.isBound()) {

@@ -34,6 +34,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -262,6 +263,12 @@ public record ServedPrimary(
                 record,
                 isDeleted ? Unsent.NOTHING : records.unsent(account),
                 head.isPresent() && isRescued(site, account, head.get()));
+    }
+
+    @Override
+    public Map<AccountId, Primary.Fetched> accounts(List<Primary.Wanted> wanted) {
+        var _ = checked();
+        return ServedBatch.read(this, wanted);
     }
 
     private boolean isRescued(Site site, AccountId account, Head head) {

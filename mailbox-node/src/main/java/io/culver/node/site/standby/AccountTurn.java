@@ -6,29 +6,40 @@ import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.owner.ShippedLog;
+import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryId;
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.model.ModSeq;
 import io.culver.node.record.AccountRecord;
 import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Unsent;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.site.store.SiteRows;
+import io.culver.node.transfer.move.AccountPart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentSkipListSet;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
-/** What one pass does for one account. It ends with the account complete, or {@link LeftOut}. */
+/**
+ * What one pass does for one account: it reads both sites, and carries out the {@link Verdict}. It
+ * ends with the account complete, or {@link LeftOut}.
+ *
+ * <p>For one thread. Another one may call {@link #tryToDetach} and {@link #stopSoon}.
+ */
 final class AccountTurn implements LogCopy.Watcher {
     private static final String REINIT = ": see 'culver site reinit'";
 
@@ -37,13 +48,19 @@ final class AccountTurn implements LogCopy.Watcher {
     private final AccountId account;
     private final LeftOutRows.Row row;
     private final NameCopy names;
-    private final long begun = System.nanoTime();
-    private final Set<Long> missing = new TreeSet<>();
-    private Optional<Instant> complete;
-    private Optional<LoginName> name;
+    private final Instant begun;
+    private final boolean wasLeftOut;
+    private final boolean wantsRecord;
+    private final Set<Long> missing = new ConcurrentSkipListSet<>();
+    private volatile Optional<Instant> complete;
+    private volatile Optional<LoginName> name;
+    private volatile long copied;
+    private volatile Instant deadline = Instant.MAX;
+    private Optional<Own> prepared = Optional.empty();
     private Optional<ModSeq> reached = Optional.empty();
-    private long copied;
     private boolean isErased;
+    private boolean isDetached;
+    private boolean hasEnded;
 
     /** Ends a turn early. */
     private static final class Stop extends RuntimeException {
@@ -56,10 +73,21 @@ final class AccountTurn implements LogCopy.Watcher {
         }
     }
 
-    AccountTurn(StandbyNode node, Primary primary, LeftOutRows.Row row) {
+    /**
+     * @param begun as {@link Assignment#begun}
+     */
+    AccountTurn(
+            StandbyNode node,
+            Primary primary,
+            LeftOutRows.Row row,
+            boolean withRecord,
+            Instant begun) {
         this.node = node;
         this.primary = primary;
         this.row = row;
+        this.begun = begun;
+        wasLeftOut = row.stored().isPresent();
+        wantsRecord = withRecord || wasLeftOut;
         account = row.key().id();
         names = new NameCopy(node, primary);
         complete = row.complete();
@@ -68,21 +96,84 @@ final class AccountTurn implements LogCopy.Watcher {
         row.stored().map(LeftOut::missing).ifPresent(missing::addAll);
     }
 
-    /** Returns the end of the primary's log; absent if it has not answered. */
-    Optional<ModSeq> take(boolean withRecord) {
-        Optional<LeftOut> outcome;
+    RecordKey key() {
+        return row.key();
+    }
+
+    boolean wasLeftOut() {
+        return wasLeftOut;
+    }
+
+    /**
+     * Reads what is here, and returns what to request. Absent after a failure: {@link #take} reads
+     * again, and reports it.
+     */
+    Optional<Primary.Wanted> prepare() {
         try {
-            follow(withRecord || row.stored().isPresent());
-            outcome = Optional.empty();
+            prepared = Optional.of(read(wantsRecord));
+        } catch (RuntimeException _) {
+            return Optional.empty();
+        }
+        return prepared.map(this::wanted);
+    }
+
+    /**
+     * @param fetched the answer to what {@link #prepare} has returned, if there is one
+     */
+    Assignment.Outcome take(Optional<Primary.Fetched> fetched) {
+        Optional<LeftOut> next = Optional.empty();
+        try {
+            StandbyWork.FOLLOWING.run(() -> follow(fetched));
         } catch (Stop stop) {
-            outcome = leftOut(stop.kind, String.valueOf(stop.getMessage()));
+            next = leftOut(stop.kind, String.valueOf(stop.getMessage()));
         } catch (RuntimeException failure) {
-            outcome = leftOut(LeftOut.Cause.FAILED, LeftOutRows.reason(failure));
+            next = leftOut(LeftOut.Cause.FAILED, LeftOutRows.reason(failure));
+        } finally {
+            end();
         }
-        if (!isDiscarded()) {
-            row.store(outcome);
+        if (next.isEmpty() && isDetached()) {
+            // The time of its part has advanced meanwhile, so only a later turn may delete the row.
+            if (wantsRecord) {
+                complete = Optional.of(begun);
+            }
+            next = unfinished();
         }
-        return reached;
+        return row.end(isDiscarded() ? row.stored() : next, reached);
+    }
+
+    private synchronized void end() {
+        hasEnded = true;
+    }
+
+    synchronized boolean isDetached() {
+        return isDetached;
+    }
+
+    /** Leaves the account out, so that the turn can continue after its pass. */
+    synchronized boolean tryToDetach() {
+        if (hasEnded) {
+            return false;
+        }
+        try {
+            if (!node.here().has(account)) {
+                complete = Optional.empty();
+            }
+            row.storeIfAbsent(unfinished());
+        } catch (MailException | CancellationException _) {
+            return false;
+        }
+        deadline = node.now().plus(SiteLimits.DETACHED_TURN);
+        isDetached = true;
+        return true;
+    }
+
+    /** Ends the turn after its next message or page of entries. */
+    void stopSoon() {
+        deadline = Instant.MIN;
+    }
+
+    private Optional<LeftOut> unfinished() {
+        return leftOut(LeftOut.Cause.UNFINISHED, "It is being copied");
     }
 
     private boolean isDiscarded() {
@@ -106,11 +197,15 @@ final class AccountTurn implements LogCopy.Watcher {
             Optional<Head> head) {}
 
     /** What both sites have. */
-    private record Both(Own own, Primary.Account there) {}
+    private record Both(Own own, Primary.Account there, List<AccountPart.Content> brought) {}
 
-    private void follow(boolean withRecord) {
-        Both both = ask(read(withRecord));
-        if (!withRecord && !isOrdinary(both.there)) {
+    private void follow(Optional<Primary.Fetched> fetched) {
+        Own own = prepared.orElseGet(() -> read(wantsRecord));
+        Both both =
+                fetched.filter(_ -> prepared.isPresent())
+                        .map(it -> new Both(own, it.account(), it.contents()))
+                        .orElseGet(() -> ask(own));
+        if (!wanted(own).withRecord() && !isOrdinary(both.there)) {
             both = ask(read(true));
         }
         Verdict verdict = decide(both);
@@ -120,10 +215,10 @@ final class AccountTurn implements LogCopy.Watcher {
             verdict = decide(both);
         }
         if (isDiscarded() && !verdict.deletesCopy()) {
-            row.store(leftOut(LeftOut.Cause.UNFINISHED, "It is being copied"));
+            row.store(unfinished());
         }
         switch (verdict) {
-            case CONTINUE, COPY -> write(both.own, both.there, verdict == Verdict.COPY);
+            case CONTINUE, COPY -> write(both, verdict == Verdict.COPY);
             case SKIP -> {}
             case COPY_ANEW, ERASE -> throw new Stop(LeftOut.Cause.DISCARDED, "It is copied anew");
             case LEAVE_OUT_REPLACED ->
@@ -147,7 +242,9 @@ final class AccountTurn implements LogCopy.Watcher {
 
     private Own read(boolean withRecord) {
         Optional<DirectoryEntry> entry = node.here().entry(account);
-        name = entry.map(DirectoryEntry::login).or(() -> name);
+        if (entry.isPresent()) {
+            name = entry.map(DirectoryEntry::login);
+        }
         return new Own(
                 entry,
                 entry.filter(_ -> withRecord).map(this::recordOf),
@@ -159,16 +256,21 @@ final class AccountTurn implements LogCopy.Watcher {
         return node.records().record(entry, Optional.empty());
     }
 
-    private Both ask(Own own) {
+    private Primary.Wanted wanted(Own own) {
         Optional<EntryId> known =
                 own.head.flatMap(it -> it.hash().map(hash -> new EntryId(it.seq(), hash)));
-        Primary.Account there =
-                primary.account(account, known, own.record.isPresent() || own.entry.isEmpty());
-        reached = Optional.of(there.head().map(EntryId::seq).orElse(new ModSeq(Long.MAX_VALUE)));
-        return new Both(own, there);
+        return new Primary.Wanted(account, known, own.record.isPresent() || own.entry.isEmpty());
+    }
+
+    private Both ask(Own own) {
+        Primary.Wanted wanted = wanted(own);
+        return new Both(
+                own, primary.account(account, wanted.known(), wanted.withRecord()), List.of());
     }
 
     private Verdict decide(Both both) {
+        reached =
+                Optional.of(both.there.head().map(EntryId::seq).orElse(new ModSeq(Long.MAX_VALUE)));
         both.there.record().ifPresent(this::recognize);
         var there =
                 new Verdict.There(
@@ -177,7 +279,9 @@ final class AccountTurn implements LogCopy.Watcher {
                         both.there.record().isPresent());
         isErased = there.isErased();
         Verdict.Name named = nameOf(both.own);
-        complete = complete.filter(_ -> named != Verdict.Name.NONE);
+        if (named == Verdict.Name.NONE) {
+            complete = Optional.empty();
+        }
         // This reads the whole account, so only where it can matter.
         boolean isExpendable =
                 there.differs()
@@ -209,13 +313,15 @@ final class AccountTurn implements LogCopy.Watcher {
         return isDiscarded() ? Verdict.Mark.DISCARDED : Verdict.Mark.LEFT_OUT;
     }
 
-    private void write(Own own, Primary.Account there, boolean isFirst) {
+    private void write(Both both, boolean isFirst) {
+        Own own = both.own;
+        Primary.Account there = both.there;
         var records = new RecordCopy(node);
         RecordCopy.require(
                 records.writeUnsent(account, own.unsent, there.unsent())
                         || records.writeUnsent(
                                 account, node.records().unsent(account), there.unsent()));
-        followLog(there, own.head, isFirst);
+        followLog(both, isFirst);
         there.record()
                 .ifPresent(
                         it -> records.write(own.record.orElseGet(() -> recordOf(it.entry())), it));
@@ -260,14 +366,17 @@ final class AccountTurn implements LogCopy.Watcher {
         node.rows().setRescued(account, Optional.empty());
     }
 
-    private void followLog(Primary.Account there, Optional<Head> own, boolean isFirst) {
+    private void followLog(Both both, boolean isFirst) {
+        Primary.Account there = both.there;
         var copy = new LogCopy(node, primary, account, isFirst, this);
         AccountLog log = node.store().accountLog();
         if (isFirst) {
             copy.begin(copied);
         }
         Head.Status status =
-                isFirst ? log.head(account).orElseThrow().status() : own.orElseThrow().status();
+                isFirst
+                        ? log.head(account).orElseThrow().status()
+                        : both.own.head.orElseThrow().status();
         if (status == Head.Status.FROZEN) {
             throw new Stop(LeftOut.Cause.FAILED, "It is damaged at the standby" + REINIT);
         }
@@ -281,7 +390,8 @@ final class AccountTurn implements LogCopy.Watcher {
         if (isFirst || !there.entries().isEmpty()) {
             change(status, Head.Status.OPEN);
             status = Head.Status.OPEN;
-            copy.follow(there.head().orElseThrow().seq(), there.entries());
+            EntryId end = (isFirst ? copy.end() : wanted(both.own).known()).orElseThrow();
+            copy.follow(end, there.head().orElseThrow().seq(), there.entries(), both.brought);
         }
         change(
                 status,
@@ -312,7 +422,7 @@ final class AccountTurn implements LogCopy.Watcher {
             return;
         }
         there.record().ifPresent(it -> names.write(before, it.entry()));
-        if (before.isEmpty() && node.owners().owner(account).cached().messageCount() > 0) {
+        if (before.isEmpty() && node.owners().owner(account).cachedOutline().messageCount() > 0) {
             node.core().notices().imported(account, there.head().orElseThrow().seq());
         }
         if (there.record().filter(it -> !it.credentials().isEmpty()).isPresent()) {
@@ -359,10 +469,16 @@ final class AccountTurn implements LogCopy.Watcher {
     }
 
     @Override
+    public boolean isOverdue() {
+        return node.now().isAfter(deadline)
+                || node.here().site().known().role() != SiteRole.STANDBY;
+    }
+
+    @Override
     public void progress(long upTo) {
         copied = upTo;
         node.pause(Duration.ZERO);
-        if (row.holdsOthersUp() && System.nanoTime() - begun > SiteLimits.TURN.toNanos()) {
+        if (isOverdue()) {
             throw new Stop(LeftOut.Cause.UNFINISHED, "It is being copied");
         }
     }

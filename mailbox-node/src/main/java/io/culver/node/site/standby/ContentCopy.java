@@ -18,8 +18,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,16 +34,21 @@ final class ContentCopy {
     private final ArrivingReplies replies;
     private final Consumer<EmailId> missing;
     private final SequencedSet<EmailId> wanted = new LinkedHashSet<>();
+    private final LongConsumer pace;
     private @Nullable ContentCheck check;
+    private boolean hasStored;
 
     /**
      * @param missing gets each content that the primary could not send
+     * @param pace gets the size of each chunk, and may wait
      */
     ContentCopy(
             StandbyNode node,
             AccountId account,
             ArrivingReplies replies,
-            Consumer<EmailId> missing) {
+            Consumer<EmailId> missing,
+            LongConsumer pace) {
+        this.pace = pace;
         this.replies = replies;
         this.store = node.store();
         this.account = account;
@@ -53,35 +58,43 @@ final class ContentCopy {
     }
 
     /**
-     * Returns the number of octets that it has fetched. They are durable with the next write of the
-     * log.
+     * The contents are durable with the next write of the log.
      *
+     * @param brought spares the call, if it has all that are wanted
      * @param before is called before a content is stored
      */
-    long fetch(Primary primary, List<EmailId> emails, Consumer<EmailId> before) {
+    void fetch(
+            Primary primary,
+            List<EmailId> emails,
+            List<AccountPart.Content> brought,
+            Consumer<EmailId> before) {
         wanted.addAll(emails);
         for (int from = 0; from < emails.size(); ) {
             MetaPage page = store.messages().get(account, emails.subList(from, emails.size()));
             wanted.removeAll(page.found().keySet());
             from += page.covered();
         }
-        var octets = new AtomicLong();
+        Consumer<AccountPart.Content> each =
+                piece -> {
+                    take(piece, before);
+                    piece.chunks().forEach(chunk -> pace.accept(chunk.size()));
+                };
         try {
-            if (!wanted.isEmpty()) {
-                primary.contents(
-                        account,
-                        List.copyOf(wanted),
-                        it -> {
-                            take(it, before);
-                            it.chunks().forEach(chunk -> octets.addAndGet(chunk.size()));
-                        });
+            if (wanted.stream()
+                    .allMatch(email -> brought.stream().anyMatch(it -> it.email().equals(email)))) {
+                brought.forEach(each);
+            } else {
+                primary.contents(account, List.copyOf(wanted), each);
             }
             finishWrites();
         } finally {
             writes.await();
         }
         wanted.forEach(missing);
-        return octets.get();
+    }
+
+    boolean hasStored() {
+        return hasStored;
     }
 
     void finishWrites() {
@@ -138,5 +151,6 @@ final class ContentCopy {
         }
         var _ = replies.add(piece.email(), meta);
         wanted.remove(piece.email());
+        hasStored = true;
     }
 }

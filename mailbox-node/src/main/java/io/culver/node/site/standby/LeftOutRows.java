@@ -1,79 +1,43 @@
 package io.culver.node.site.standby;
 
+import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.ModSeq;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.RecordKey;
-import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
-import io.culver.node.site.store.Completeness;
-import io.culver.node.site.store.KnownSite;
 import io.culver.node.site.store.LeftOut;
-import io.culver.node.site.store.SiteRows;
 import io.culver.node.site.store.SiteStore;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicIntegerArray;
-import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The accounts and records that are {@link LeftOut} in the parts of one pass. It reads their rows
- * when the pass begins, and stores each change at once. Thread-safe.
- */
+/** The rows of what is {@link LeftOut} in one batch. It stores each change at once. Thread-safe. */
 final class LeftOutRows {
     private static final Logger log = LoggerFactory.getLogger(LeftOutRows.class);
     private static final int REASON_LENGTH = 300;
+    static final String TOO_MANY = "Too many accounts are left out";
 
-    private final SiteRows rows;
-    private final KnownSite site;
-    private final Completeness before;
-    private final Map<RecordKey, LeftOut> known = new ConcurrentHashMap<>();
-    private final AtomicIntegerArray counts = new AtomicIntegerArray(SiteLimits.PARTS);
-
-    LeftOutRows(SiteStore here, Completeness before, Set<Integer> parts) {
-        rows = here.rows();
-        site = here.site();
-        this.before = before;
-        for (int part : parts) {
-            List<LeftOut> found = rows.leftOutOf(part);
-            found.forEach(row -> known.put(row.key(), row));
-            counts.set(part, found.size());
-        }
-    }
+    private final SiteStore here;
+    private final AtomicIntegerArray room;
 
     /**
-     * The few that this pass tries again: first those that only need time, then others at random.
+     * @param room as {@link Assignment#room}
      */
-    List<RecordKey> retried(RandomGenerator random) {
-        List<LeftOut> all = new ArrayList<>(known.values());
-        Collections.shuffle(all, random);
-        all.sort(Comparator.comparing(LeftOutRows::isTrouble));
-        return all.stream().limit(SiteLimits.AT_ONCE / 2).map(LeftOut::key).toList();
+    LeftOutRows(SiteStore here, List<Integer> room) {
+        this.here = here;
+        this.room = new AtomicIntegerArray(room.stream().mapToInt(it -> it).toArray());
     }
 
-    /** False for a copy that only needs time. */
-    private static boolean isTrouble(LeftOut row) {
-        return row.cause() != LeftOut.Cause.UNFINISHED && row.cause() != LeftOut.Cause.DISCARDED;
-    }
-
-    /** Ends a pass that a pause or a promotion has overtaken. */
-    void requireStandby() {
-        if (site.recent().role() != SiteRole.STANDBY) {
+    /** Ends work that a pause or a promotion has overtaken. */
+    static void requireStandby(SiteStore here) {
+        if (here.site().recent().role() != SiteRole.STANDBY) {
             throw new CancellationException("The site no longer follows");
         }
-    }
-
-    int count(int part) {
-        return counts.get(part);
     }
 
     /** Why a failure leaves something out. Throws it if it concerns the whole pass. */
@@ -92,53 +56,72 @@ final class LeftOutRows {
         return text.substring(0, Math.min(text.length(), REASON_LENGTH));
     }
 
-    Row of(RecordKey key) {
-        return new Row(key);
+    /** Reads the row again, as an earlier turn may have changed it since the pass began. */
+    Row of(Assignment.Item item) {
+        return new Row(item, item.isLeftOut() ? here.rows().leftOut(item.key()) : Optional.empty());
     }
 
     /** The row of one account or record. It is stored only while that is left out. */
     final class Row {
-        private final RecordKey key;
+        private final Assignment.Item item;
+        private Optional<LeftOut> stored;
 
-        private Row(RecordKey key) {
-            this.key = key;
+        private Row(Assignment.Item item, Optional<LeftOut> stored) {
+            this.item = item;
+            this.stored = stored;
         }
 
         RecordKey key() {
-            return key;
+            return item.key();
         }
 
-        Optional<LeftOut> stored() {
-            return Optional.ofNullable(known.get(key));
+        synchronized Optional<LeftOut> stored() {
+            return stored;
         }
 
         /** Its own time of completeness if it is left out, or else that of its part. */
         Optional<Instant> complete() {
-            return stored().map(LeftOut::complete).orElse(before.parts().get(key.part()).time());
+            return stored().map(LeftOut::complete).orElse(item.complete());
         }
 
-        /** Whether the time of completeness waits for this pass. */
-        boolean holdsOthersUp() {
-            return before.time().isPresent();
+        /** Stores how a turn has ended. What finds no room stays listed at the primary. */
+        Assignment.Outcome end(Optional<LeftOut> next, Optional<ModSeq> reached) {
+            if (!tryToStore(next)) {
+                return Assignment.Outcome.unconfirmed(key(), Assignment.Ending.BEHIND);
+            }
+            Assignment.Ending ending =
+                    stored().isPresent() ? Assignment.Ending.LEFT_OUT : Assignment.Ending.COMPLETE;
+            return new Assignment.Outcome(key(), ending, reached.map(ModSeq::value));
+        }
+
+        /** As {@link #tryToStore}, but fails with {@code LIMIT} if there is no room. */
+        void store(Optional<LeftOut> next) {
+            if (!tryToStore(next)) {
+                throw new MailException(MailError.LIMIT, TOO_MANY);
+            }
+        }
+
+        /** Adds the row, unless there is one. */
+        synchronized void storeIfAbsent(Optional<LeftOut> next) {
+            store(stored.or(() -> next));
         }
 
         /**
-         * Replaces or deletes the row, but keeps what an operator has stored meanwhile. Fails if
-         * the part leaves out too much, so that its time of completeness does not advance.
+         * Replaces or deletes the row, but keeps what an operator has stored meanwhile. Returns
+         * false if the part leaves out too much.
          */
-        void store(Optional<LeftOut> next) {
-            Optional<LeftOut> seen = stored();
+        private synchronized boolean tryToStore(Optional<LeftOut> next) {
+            Optional<LeftOut> seen = stored;
             if (seen.equals(next)) {
-                return;
+                return true;
             }
-            requireStandby();
-            if (seen.isEmpty() && count(key.part()) >= SiteLimits.LEFT_OUT) {
-                throw new LinkFailure("Too many accounts are left out");
+            requireStandby(here);
+            if (seen.isEmpty() && room.getAndDecrement(key().part()) <= 0) {
+                return false;
             }
-            Optional<LeftOut> now = rows.updateLeftOut(key, current -> merged(seen, current, next));
-            now.ifPresentOrElse(row -> known.put(key, row), () -> known.remove(key));
-            counts.addAndGet(key.part(), (now.isPresent() ? 1 : 0) - (seen.isPresent() ? 1 : 0));
+            stored = here.rows().updateLeftOut(key(), current -> merged(seen, current, next));
             next.ifPresent(row -> warnOfNewTrouble(seen, row));
+            return true;
         }
     }
 
@@ -157,7 +140,7 @@ final class LeftOutRows {
 
     private static void warnOfNewTrouble(Optional<LeftOut> seen, LeftOut next) {
         boolean hasSameCause = seen.isPresent() && seen.get().cause() == next.cause();
-        if (isTrouble(next) && !hasSameCause) {
+        if (!next.isUnderWay() && !hasSameCause) {
             log.atWarn()
                     .addKeyValue("name", next.name())
                     .addKeyValue("reason", next.reason())

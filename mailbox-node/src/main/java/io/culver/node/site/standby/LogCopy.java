@@ -20,6 +20,7 @@ import io.culver.model.ModSeq;
 import io.culver.model.Octets;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
+import io.culver.node.transfer.move.AccountPart;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.function.LongConsumer;
 import java.util.stream.Gatherers;
 
 /**
@@ -44,6 +46,11 @@ public record LogCopy(
 
         /** More work follows. The first state has its contents up to this email id. */
         default void progress(long copied) {}
+
+        /** Whether it wants {@link #progress} after the next content, to end the work there. */
+        default boolean isOverdue() {
+            return false;
+        }
     }
 
     private AccountLog log() {
@@ -94,9 +101,16 @@ public record LogCopy(
     }
 
     private void fetch(List<EmailId> emails, ArrivingReplies replies) {
-        node.copied(
-                new ContentCopy(node, account, replies, watcher::missing)
-                        .fetch(primary, emails, _ -> {}));
+        var fetch = new ContentCopy(node, account, replies, watcher::missing, node::copied);
+        fetch.fetch(primary, emails, List.of(), next -> reportIfOverdue(fetch, next.value() - 1));
+    }
+
+    /** Each turn stores at least one content, so that the copy ends. */
+    private void reportIfOverdue(ContentCopy fetch, long copied) {
+        if (fetch.hasStored() && watcher.isOverdue()) {
+            fetch.finishWrites();
+            watcher.progress(copied);
+        }
     }
 
     /**
@@ -105,8 +119,14 @@ public record LogCopy(
      * @param fetched the next entries, if the caller has them
      */
     public void follow(ModSeq last, List<Octets> fetched) {
+        follow(end().orElseThrow(), last, fetched, List.of());
+    }
+
+    /** The same from a known end, with the contents that have come with the entries. */
+    void follow(
+            EntryId known, ModSeq last, List<Octets> fetched, List<AccountPart.Content> brought) {
         List<Octets> entries = fetched;
-        for (EntryId end = end().orElseThrow(); last.isAfter(end.seq()); ) {
+        for (EntryId end = known; last.isAfter(end.seq()); ) {
             if (entries.isEmpty()) {
                 entries = primary.account(account, Optional.of(end), false).entries();
             }
@@ -114,7 +134,10 @@ public record LogCopy(
                 throw new MailException(
                         MailError.UNAVAILABLE, "Its log was replaced while it was fetched");
             }
-            end = new EntryId(new Page(this, entries).append(), EntryHash.of(entries.getLast()));
+            end =
+                    new EntryId(
+                            new Page(this, entries).append(brought),
+                            EntryHash.of(entries.getLast()));
             entries = List.of();
             if (last.isAfter(end.seq())) {
                 watcher.progress(0);
@@ -159,21 +182,19 @@ public record LogCopy(
             }
             AccountOwner owner = copy.node.owners().owner(copy.account);
             follower = owner.follower();
-            state = owner.cached();
+            state = owner.cachedOutline();
         }
 
-        ModSeq append() {
+        ModSeq append(List<AccountPart.Content> brought) {
             ArrivingReplies replies = copy.replies();
-            for (List<EmailId> some :
-                    contents.keySet().stream()
-                            .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
-                            .toList()) {
-                var fetch =
-                        new ContentCopy(copy.node, copy.account, replies, copy.watcher::missing);
-                long octets = fetch.fetch(copy.primary, some, it -> reserve(it, fetch));
-                copy.node.copied(copy.isFirst ? octets : 0);
+            try {
+                contents.keySet().stream()
+                        .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
+                        .forEach(some -> fetch(some, brought, replies));
+            } finally {
+                replies.link(
+                        messages.stream()); // the next turn does not see what this one has stored
             }
-            replies.link(messages.stream());
             appendUpTo(entries.size());
             if (!copy.isFirst) {
                 copy.node
@@ -182,6 +203,21 @@ public record LogCopy(
                         .added(copy.account, List.copyOf(contents.keySet()), state.seq());
             }
             return state.seq();
+        }
+
+        private void fetch(
+                List<EmailId> emails, List<AccountPart.Content> brought, ArrivingReplies replies) {
+            LongConsumer pace = copy.isFirst ? copy.node::copied : _ -> {};
+            var fetch =
+                    new ContentCopy(copy.node, copy.account, replies, copy.watcher::missing, pace);
+            fetch.fetch(
+                    copy.primary,
+                    emails,
+                    brought,
+                    next -> {
+                        copy.reportIfOverdue(fetch, 0);
+                        reserve(next, fetch);
+                    });
         }
 
         private void reserve(EmailId email, ContentCopy fetch) {

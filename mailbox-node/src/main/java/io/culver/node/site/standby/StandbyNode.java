@@ -32,6 +32,7 @@ public final class StandbyNode {
     private final SiteRecords records;
     private final SiteConfig config;
     private final Pause pause;
+    private final RunningTurns turns;
     private final AtomicLong copyAllowedAt = new AtomicLong(System.nanoTime());
 
     /** By the fingerprint of the site. */
@@ -44,6 +45,11 @@ public final class StandbyNode {
         this.records = records;
         this.config = config;
         this.pause = pause;
+        turns = new RunningTurns(core.node().clock());
+    }
+
+    RunningTurns turns() {
+        return turns;
     }
 
     public SiteParts core() {

@@ -1,20 +1,16 @@
 package io.culver.node.site.standby;
 
-import io.culver.mailbox.peer.StandbyWork;
 import io.culver.model.MailException;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
-import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.store.Completeness;
-import io.culver.node.site.store.LeftOut;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +27,18 @@ public final class StandbyPass {
 
     private final StandbyNode node;
     private final Set<Integer> parts;
+    private final Fetchers fetchers;
     private final Instant begun;
     private final Completeness before;
     private final String id;
 
+    /** A pass for which this node fetches everything. */
     public StandbyPass(StandbyNode node, Set<Integer> parts) {
+        this(node, parts, batch -> new BatchTurns(node, batch).take());
+    }
+
+    public StandbyPass(StandbyNode node, Set<Integer> parts, Fetchers fetchers) {
+        this.fetchers = fetchers;
         this.node = node;
         this.parts = parts;
         begun = node.now().truncatedTo(ChronoUnit.MILLIS);
@@ -53,11 +56,7 @@ public final class StandbyPass {
             fetch(listed);
         } catch (LinkFailure | MailException failure) {
             Optional<String> trouble = Optional.ofNullable(failure.getMessage());
-            var _ =
-                    node.rows()
-                            .advance(it ->
-                                    new Completeness(
-                                            it.epoch(), it.parts(), it.cursors(), trouble));
+            var _ = node.rows().advance(it -> it.withTrouble(trouble));
             throw failure;
         }
     }
@@ -77,34 +76,34 @@ public final class StandbyPass {
             }
             return;
         }
-        var leftOut = new LeftOutRows(node.here(), before, parts);
-        Map<RecordKey, List<Primary.Pending>> work = new LinkedHashMap<>();
-        leftOut.retried(node.core().node().random()).forEach(it -> work.put(it, new ArrayList<>()));
-        changes.pending().stream()
-                .filter(it -> parts.contains(it.key().part()))
-                .forEach(it -> work.computeIfAbsent(it.key(), _ -> new ArrayList<>()).add(it));
-        List<Primary.Pending> stored =
-                Together.map(
-                                List.copyOf(work.entrySet()),
-                                it ->
-                                        StandbyWork.FOLLOWING.get(() ->
-                                                take(
-                                                        primary,
-                                                        leftOut.of(it.getKey()),
-                                                        it.getValue())))
-                        .stream()
-                        .flatMap(List::stream)
-                        .toList();
-        leftOut.requireStandby();
+        var work =
+                new PassWork(
+                        before,
+                        changes.pending().stream()
+                                .filter(it -> parts.contains(it.key().part()))
+                                .toList(),
+                        parts.stream().flatMap(it -> node.rows().leftOutOf(it).stream()).toList(),
+                        node.core().node().random());
+        Together.map(work.batches(fetchers, timeOf(changes)), fetchers::take).forEach(work::add);
+        LeftOutRows.requireStandby(node.here());
         Completeness after =
-                node.rows().advance(it -> isAlone(it) ? advanced(it, changes, leftOut) : it);
+                node.rows().advance(it -> isAlone(it) ? advanced(it, changes, work) : it);
         if (after.parts().get(parts.iterator().next()).passes().contains(id)) {
-            confirm(primary, changes, after, stored);
+            confirm(primary, changes, after, work.stored());
         } else { // another node has had these parts, too, and this one may have written last
-            work.keySet().stream()
+            work.keys().stream()
                     .gather(Gatherers.windowFixed(SiteLimits.PER_CALL))
                     .forEach(some -> primary.compare(Together.map(some, node.records()::summary)));
         }
+        if (work.overflows()) {
+            throw new LinkFailure(LeftOutRows.TOO_MANY);
+        }
+    }
+
+    /** Both clocks were read before the listing. Either may be fast, so the earlier one counts. */
+    private Instant timeOf(Primary.Changes changes) {
+        Instant there = changes.state().time().truncatedTo(ChronoUnit.MILLIS);
+        return there.isBefore(begun) ? there : begun;
     }
 
     private List<String> accepted(int part) {
@@ -116,48 +115,20 @@ public final class StandbyPass {
                 && parts.stream().allMatch(it -> now.parts().get(it).passes().equals(accepted(it)));
     }
 
-    /** Returns what can be confirmed. What is left out is retried without a position. */
-    private List<Primary.Pending> take(
-            Primary primary, LeftOutRows.Row row, List<Primary.Pending> pending) {
-        node.pause(Duration.ZERO);
-        if (row.key().isAccount()) {
-            return new AccountTurn(node, primary, row)
-                    .take(!pending.stream().allMatch(Primary.Pending::isOfLog)).stream()
-                            .flatMap(head -> pending.stream().map(it -> it.reaching(head)))
-                            .toList();
-        }
-        Optional<LeftOut> outcome = Optional.empty();
-        try {
-            new RecordCopy(node).fetch(primary, row.key());
-        } catch (RuntimeException failure) {
-            outcome =
-                    Optional.of(
-                            LeftOut.of(
-                                    row.key(),
-                                    Optional.empty(),
-                                    LeftOut.Cause.FAILED,
-                                    LeftOutRows.reason(failure),
-                                    row.complete()));
-        }
-        row.store(outcome);
-        return pending;
-    }
-
-    private Completeness advanced(Completeness now, Primary.Changes changes, LeftOutRows leftOut) {
-        boolean isComplete = before.isCompared() && changes.isWhole();
+    private Completeness advanced(Completeness now, Primary.Changes changes, PassWork work) {
         Optional<String> demotion =
-                changes.state()
-                        .demotion()
-                        .filter(_ -> isComplete && changes.state().role() != SiteRole.DEMOTING);
+                changes.state().demotion().filter(_ -> changes.state().role() != SiteRole.DEMOTING);
+        int[] leftOut = work.leftOutByPart();
         List<Completeness.Part> all = new ArrayList<>(now.parts());
         for (int part : parts) {
+            boolean isComplete = before.isCompared() && changes.isWhole() && !work.isBehind(part);
             all.set(
                     part,
                     new Completeness.Part(
-                            isComplete ? Optional.of(begun) : all.get(part).time(),
+                            isComplete ? Optional.of(timeOf(changes)) : all.get(part).time(),
                             nextAccepted(accepted(part), changes.passes().get(part)),
-                            demotion,
-                            leftOut.count(part)));
+                            demotion.filter(_ -> isComplete),
+                            leftOut[part]));
         }
         return new Completeness(now.epoch(), all, now.cursors(), Optional.empty());
     }
@@ -182,6 +153,7 @@ public final class StandbyPass {
             List<Primary.Pending> stored) {
         Map<Integer, String> seen =
                 parts.stream().collect(Collectors.toMap(it -> it, changes.passes()::get));
+        Duration ahead = Duration.between(timeOf(changes), begun);
         int from = 0;
         do {
             int to = Math.min(stored.size(), from + SiteLimits.PER_CALL);
@@ -190,7 +162,7 @@ public final class StandbyPass {
                             seen,
                             id,
                             stored.subList(from, to),
-                            after.time().map(it -> Duration.between(it, node.now())),
+                            after.time().map(it -> Duration.between(it, node.now()).minus(ahead)),
                             after.leftOut()));
             from = to;
         } while (from < stored.size());

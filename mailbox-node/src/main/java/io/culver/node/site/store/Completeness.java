@@ -49,6 +49,10 @@ public record Completeness(
                 : parts.stream().flatMap(it -> it.time.stream()).min(Comparator.naturalOrder());
     }
 
+    public Completeness withTrouble(Optional<String> other) {
+        return new Completeness(epoch, parts, cursors, other);
+    }
+
     public long leftOut() {
         return parts.stream().mapToLong(Part::leftOut).sum();
     }

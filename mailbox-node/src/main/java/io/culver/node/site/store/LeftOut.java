@@ -46,4 +46,9 @@ public record LeftOut(
     public String name() {
         return account.map(LoginName::value).orElseGet(key::toString);
     }
+
+    /** Whether it is a copy that only needs time. */
+    public boolean isUnderWay() {
+        return cause == Cause.UNFINISHED || cause == Cause.DISCARDED;
+    }
 }

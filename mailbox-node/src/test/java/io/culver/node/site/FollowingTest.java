@@ -1,0 +1,357 @@
+package io.culver.node.site;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Request;
+import io.culver.mailbox.limits.CheckpointLimits;
+import io.culver.mailbox.store.Head;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.MailException;
+import io.culver.model.MailboxName;
+import io.culver.node.api.RecordJson;
+import io.culver.node.site.link.LinkFailure;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.standby.Assignment;
+import io.culver.node.site.standby.Fetchers;
+import io.culver.node.site.standby.StandbyPass;
+import io.culver.node.site.store.LeftOut;
+import io.culver.testkit.Eventually;
+import io.culver.testkit.ManualClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Semaphore;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What following costs, and what happens at its bounds. */
+class FollowingTest {
+    private static final AccountId ADA = id(0);
+    private static final AccountId BOB = id(1);
+
+    private final ManualClock clock = new ManualClock();
+    private final ManualClock primaryClock = new ManualClock();
+    private final SimulatedSite primary = new SimulatedSite(primaryClock, 1);
+    private final SimulatedSite standby = new SimulatedSite(clock, 2);
+
+    private static AccountId id(int number) {
+        return new AccountId(new UUID(1, number));
+    }
+
+    private List<AccountId> pair(int count) {
+        advance(Duration.ofDays(300));
+        for (int i = 0; i < count; i++) {
+            primary.add(id(i), "user" + i);
+            primary.deliver(id(i), "first");
+        }
+        standby.follow(primary, primary.asPrimary.add("other"));
+        standby.catchUp();
+        advance(Duration.ofSeconds(1));
+        return IntStream.range(0, count).mapToObj(FollowingTest::id).toList();
+    }
+
+    @AfterEach
+    void close() {
+        primary.close();
+        standby.close();
+    }
+
+    private void advance(Duration time) {
+        clock.advance(time);
+        primaryClock.advance(time);
+    }
+
+    private Instant complete() {
+        return standby.here.rows().completeness().time().orElseThrow();
+    }
+
+    private List<LeftOut> leftOut() {
+        return standby.here.rows().allLeftOut().toList();
+    }
+
+    private void assertSame(AccountId account) {
+        assertEquals(
+                primary.picture(account, primary.state(account)),
+                standby.picture(account, standby.state(account)));
+    }
+
+    private Map<String, Integer> callsOfAPass() {
+        Map<String, Integer> calls = new ConcurrentHashMap<>();
+        standby.onLink =
+                (name, _, call) -> {
+                    calls.merge(name.substring("Primary.".length()), 1, Integer::sum);
+                    return call.get();
+                };
+        standby.pass();
+        return calls;
+    }
+
+    private static String text(int octets) {
+        return "Subject: large\r\n\r\n" + "a line\r\n".repeat(octets / 8);
+    }
+
+    @Test
+    void aCallCarriesManyAccountsWithTheirMail() {
+        List<AccountId> all = pair(SiteLimits.UNDER_WAY + 1);
+        all.forEach(it -> primary.deliver(it, "second"));
+
+        assertEquals(Map.of("changes", 1, "accounts", 5, "confirm", 1), callsOfAPass());
+        all.forEach(this::assertSame);
+        assertEquals(Map.of("changes", 1, "confirm", 1), callsOfAPass());
+
+        var tooMany =
+                Collections.nCopies(
+                        SiteLimits.BATCH + 1, new Primary.Wanted(ADA, Optional.empty(), false));
+        assertThrows(MailException.class, () -> standby.node.primary().accounts(tooMany));
+    }
+
+    @Test
+    void mailThatDoesNotFitHasACallOfItsOwn() {
+        List<AccountId> all = pair(4);
+        all.forEach(it -> primary.deliver(it, text(SiteLimits.BROUGHT_OCTETS)));
+        assertEquals(1, callsOfAPass().get("contents"));
+
+        all.forEach(it ->
+                primary.deliver(it, it.equals(ADA) ? text(SiteLimits.BROUGHT_CONTENTS) : "small"));
+        assertEquals(1, callsOfAPass().get("contents"));
+        all.forEach(this::assertSame);
+    }
+
+    @Test
+    void requestsByItselfWhatABatchLacks() {
+        List<AccountId> all = pair(2);
+        all.forEach(it -> primary.deliver(it, "second"));
+        standby.onLink =
+                (name, _, call) ->
+                        name.equals("Primary.accounts") ? Optional.of(Map.of()) : call.get();
+        standby.pass();
+        all.forEach(this::assertSame);
+    }
+
+    @Test
+    void eachNodeGetsItsAccountsAndOneThatIsBehindStopsTheTime() {
+        List<AccountId> all = pair(100);
+        all.forEach(it -> primary.deliver(it, "second"));
+        Instant before = complete();
+        Map<Optional<String>, Integer> shares = new ConcurrentHashMap<>();
+        var fifty =
+                new Fetchers() {
+                    @Override
+                    public Optional<String> nodeOf(RecordKey key) {
+                        return Optional.of(
+                                "node" + key.id().value().getLeastSignificantBits() % 50);
+                    }
+
+                    @Override
+                    public Assignment.Result take(Assignment batch) {
+                        assertEquals(
+                                batch,
+                                RecordJson.readResult(Assignment.class, RecordJson.write(batch)));
+                        shares.put(nodeOf(batch.items().getFirst().key()), batch.items().size());
+                        return behind(batch);
+                    }
+                };
+        new StandbyPass(standby.node, SimulatedSite.ALL, fifty).run(_ -> {});
+        assertEquals(Collections.nCopies(50, 2), List.copyOf(shares.values()));
+        assertEquals(before, complete());
+        standby.pass();
+        all.forEach(this::assertSame);
+    }
+
+    private static Assignment.Result behind(Assignment batch) {
+        List<Assignment.Outcome> all = new ArrayList<>();
+        batch.items()
+                .forEach(it ->
+                        all.add(
+                                new Assignment.Outcome(
+                                        it.key(), Assignment.Ending.BEHIND, Optional.empty())));
+        return new Assignment.Result(all);
+    }
+
+    @Test
+    void theHighestHeadSurvivesTheWayBetweenNodes() {
+        var erased =
+                new Assignment.Outcome(
+                        RecordKey.of(ADA), Assignment.Ending.COMPLETE, Optional.of(Long.MAX_VALUE));
+        var result = new Assignment.Result(List.of(erased));
+        assertEquals(
+                result, RecordJson.readResult(Assignment.Result.class, RecordJson.write(result)));
+    }
+
+    @Test
+    void deliveriesLoadAnAccountOnlyForItsCheckpoints() {
+        var _ = pair(1);
+        long before = loads();
+        for (int i = 0; i < 5; i++) {
+            standby.node.owners().evictAll();
+            primary.deliver(ADA, "number " + i);
+            standby.pass();
+        }
+        assertEquals(before, loads());
+        assertSame(ADA);
+
+        Head first = standby.raw.accountLog().head(ADA).orElseThrow();
+        standby.node.owners().evictAll();
+        IntStream.range(0, CheckpointLimits.TAIL_ENTRIES + 1)
+                .forEach(_ -> primary.deliver(ADA, "more"));
+        standby.pass();
+        assertTrue(
+                standby.raw
+                        .accountLog()
+                        .head(ADA)
+                        .orElseThrow()
+                        .checkpoint()
+                        .orElseThrow()
+                        .seq()
+                        .isAfter(first.seq()));
+        assertEquals(List.of(), standby.node.owners().verify(ADA).differences());
+    }
+
+    private long loads() {
+        return standby.core.node().meters().timer("culver_owner_load_seconds").count();
+    }
+
+    /**
+     * Begins a pass, and returns once this many calls for contents have hung for longer than a
+     * turn.
+     */
+    private CompletableFuture<Void> passWithHangingContents(
+            int calls, CompletableFuture<Boolean> released) {
+        var hanging = new Semaphore(0);
+        standby.onLink =
+                (name, _, call) -> {
+                    if (name.equals("Primary.contents")) {
+                        hanging.release();
+                        released.join();
+                    }
+                    return call.get();
+                };
+        var pass = CompletableFuture.runAsync(standby::pass, Thread::startVirtualThread);
+        hanging.acquireUninterruptibly(calls);
+        advance(SiteLimits.TURN.plusSeconds(1));
+        return pass;
+    }
+
+    private void passUntilNothingIsLeftOut() {
+        Eventually.eventually(() -> {
+            standby.pass();
+            return leftOut().isEmpty();
+        });
+    }
+
+    @Test
+    void aLargeAccountHoldsUpNoOther() {
+        var _ = pair(2);
+        Instant before = complete();
+        primary.deliver(ADA, text(SiteLimits.BROUGHT_CONTENTS));
+        var released = new CompletableFuture<Boolean>();
+        passWithHangingContents(1, released).join();
+
+        primary.deliver(ADA, "meanwhile");
+        primary.deliver(BOB, "meanwhile");
+        standby.pass();
+        assertEquals(clock.instant(), complete());
+        assertSame(BOB);
+        assertEquals(
+                List.of(Optional.of(before)), leftOut().stream().map(LeftOut::complete).toList());
+
+        released.complete(true);
+        Eventually.eventually(() -> standby.state(ADA).messageCount() == 2);
+        assertEquals(1, leftOut().size());
+        passUntilNothingIsLeftOut();
+        assertSame(ADA);
+    }
+
+    @Test
+    void fewTurnsAreDetachedAndEachEndsAfterAMessage() {
+        List<AccountId> all = pair(SiteLimits.DETACHED + 1);
+        all.forEach(it -> primary.deliver(it, text(SiteLimits.BROUGHT_CONTENTS)));
+        all.forEach(it -> primary.deliver(it, "third"));
+        var released = new CompletableFuture<Boolean>();
+        CompletableFuture<Void> pass = passWithHangingContents(all.size(), released);
+        Eventually.eventually(() -> leftOut().size() == SiteLimits.DETACHED);
+
+        Instant before = complete();
+        standby.pass(); // finds one account neither complete nor left out
+        assertEquals(before, complete());
+
+        AccountId detached = leftOut().getFirst().key().id();
+        advance(SiteLimits.DETACHED_TURN.plusSeconds(1));
+        released.complete(true);
+        pass.join();
+        List<Object> resumed = new CopyOnWriteArrayList<>();
+        standby.onLink =
+                (name, arguments, call) -> {
+                    if (name.equals("Primary.contents") && arguments.getFirst().equals(detached)) {
+                        resumed.add(arguments.get(1));
+                    }
+                    return call.get();
+                };
+        passUntilNothingIsLeftOut();
+        assertEquals(List.of(List.of(new EmailId(3))), resumed);
+        all.forEach(this::assertSame);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, -20})
+    void statesTheEarlierOfBothClocks(int minutesFast) {
+        var _ = pair(1);
+        clock.advance(Duration.ofMinutes(minutesFast));
+        standby.pass();
+        assertEquals(minutesFast > 0 ? primaryClock.instant() : clock.instant(), complete());
+        assertEquals(
+                Optional.of(primaryClock.instant()),
+                primary.here.rows().standbyReport().complete());
+    }
+
+    /** Afterwards, Ada's part has no room for her, and the primary has swept her next changes. */
+    private void overflowWithAda() {
+        IntStream.iterate(0, it -> it + 1)
+                .mapToObj(it -> new RecordKey(RecordKey.Kind.REGISTRY, "site", "n" + it))
+                .filter(it -> it.part() == 0)
+                .limit(SiteLimits.LEFT_OUT)
+                .forEach(this::leaveOut);
+        MailboxState inbox = primary.state(ADA).requireMailbox(MailboxName.INBOX);
+        primary.execute(
+                ADA,
+                new Request.RemoveMessages(
+                        inbox.id(), inbox.uidValidity(), inbox.messages().uids()));
+        primary.deliver(ADA, "second");
+        advance(Duration.ofDays(31));
+        primary.sweep();
+    }
+
+    private void leaveOut(RecordKey key) {
+        var row = LeftOut.of(key, Optional.empty(), LeftOut.Cause.FAILED, "", Optional.empty());
+        var _ = standby.here.rows().updateLeftOut(key, _ -> Optional.of(row));
+    }
+
+    @Test
+    void followsTheOthersWhileAPartLeavesOutTooMuch() {
+        var _ = pair(2);
+        Instant before = complete();
+        overflowWithAda();
+        primary.deliver(BOB, "second");
+        assertThrows(LinkFailure.class, standby::pass);
+        assertEquals(before, complete());
+        assertSame(BOB);
+        assertEquals(List.of(ADA), primary.here.changes().list(_ -> true, 10));
+    }
+}
