@@ -45,6 +45,7 @@ final class SiteSimulation {
                     "add",
                     "replace",
                     "delete",
+                    "deleteIf",
                     "append",
                     "restart",
                     "setStatus",

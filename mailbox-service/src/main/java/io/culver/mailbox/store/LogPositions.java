@@ -5,9 +5,12 @@ import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.model.AccountId;
 import io.culver.model.ModSeq;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherers;
@@ -86,6 +89,34 @@ public interface LogPositions {
                 .flatMap(List::stream)
                 .limit(limit)
                 .toList();
+    }
+
+    /** As {@link #list}, with the rows. */
+    default Map<AccountId, Stored> listRows(
+            Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        Map<AccountId, Stored> rows = new LinkedHashMap<>();
+        // A row that is deleted meanwhile must not count for the limit.
+        for (AccountId account : list(receiver, slices, Integer.MAX_VALUE)) {
+            if (rows.size() < limit) {
+                find(receiver, account).ifPresent(row -> rows.put(account, row));
+            }
+        }
+        return rows;
+    }
+
+    /**
+     * Deletes those rows of these accounts that are done. A row that changes after the test stays.
+     *
+     * @param accounts of one slice
+     */
+    default void deleteIf(
+            Receiver receiver, List<AccountId> accounts, BiPredicate<AccountId, Stored> isDone) {
+        for (AccountId account : accounts) {
+            var _ =
+                    find(receiver, account)
+                            .filter(row -> isDone.test(account, row))
+                            .map(row -> delete(receiver, account, row.version()));
+        }
     }
 
     /** Whether {@link #markAsSite} was called. */

@@ -13,11 +13,13 @@ import io.culver.model.Octets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Gatherers;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link LogPositions}. */
@@ -173,5 +175,39 @@ public abstract class LogPositionsContract {
                 List.of(),
                 positions().list(standby, it -> !it.equals(standby.sliceOf(account)), 10));
         assertEquals(List.of(), positions().list(standby, _ -> true, 0));
+    }
+
+    /** More than Cassandra deletes together. */
+    @Test
+    void deletesManyRowsButNoneThatHasChanged() {
+        var receiver = new Receiver(258, 1);
+        Stored done = row(1);
+        Stored later = row(2);
+        List<AccountId> all =
+                Stream.generate(() -> new AccountId(UUID.randomUUID())).limit(60).toList();
+        all.forEach(it -> assertTrue(positions().swap(receiver, it, Optional.empty(), done)));
+        assertEquals(7, positions().listRows(receiver, _ -> true, 7).size());
+
+        positions()
+                .deleteIf(
+                        receiver,
+                        all,
+                        (id, row) -> {
+                            if (id.equals(all.getFirst())) {
+                                assertTrue(
+                                        positions()
+                                                .swap(
+                                                        receiver,
+                                                        id,
+                                                        Optional.of(row.version()),
+                                                        later));
+                            }
+                            return !id.equals(all.getLast());
+                        });
+        assertEquals(
+                Map.of(all.getFirst(), later, all.getLast(), done),
+                positions().listRows(receiver, _ -> true, 100));
+        positions().deleteIf(receiver, all, (_, _) -> true);
+        assertEquals(Map.of(), positions().listRows(receiver, _ -> true, 100));
     }
 }

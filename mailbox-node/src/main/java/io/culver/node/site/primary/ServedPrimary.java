@@ -20,10 +20,10 @@ import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
-import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.link.Unsent;
+import io.culver.node.site.store.ChangeList;
 import io.culver.node.site.store.KnownSite;
 import io.culver.node.site.store.Site;
 import io.culver.node.site.store.SiteRecords;
@@ -195,17 +195,10 @@ public record ServedPrimary(
     @Override
     public Primary.Changes changes(Set<Integer> parts) {
         Primary.State state = state(checked(here().site().current()));
-        List<AccountId> listed = here().changes().list(parts::contains, SiteLimits.CHANGES);
-        List<Primary.Pending> pending =
-                Together.map(listed, here().changes()::find).stream()
-                        .flatMap(Optional::stream)
-                        .toList();
+        ChangeList.Listing listed = here().changes().read(parts);
         // Read last: if another caller has confirmed something meanwhile, this one learns of it.
         return new Primary.Changes(
-                state,
-                here().rows().standbyReport().passes(),
-                pending,
-                listed.size() < SiteLimits.CHANGES);
+                state, here().rows().standbyReport().passes(), listed.pending(), listed.isWhole());
     }
 
     @Override
@@ -220,7 +213,7 @@ public record ServedPrimary(
                 pass.stored().stream()
                         .filter(change -> passes.get(change.key().part()).equals(pass.pass()))
                         .toList();
-        Together.forEach(accepted, here().changes()::confirm);
+        here().changes().confirm(accepted);
     }
 
     /** A part keeps its value if another pass has confirmed it since this one began. */

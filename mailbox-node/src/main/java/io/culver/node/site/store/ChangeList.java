@@ -1,5 +1,6 @@
 package io.culver.node.site.store;
 
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPosition;
@@ -12,8 +13,13 @@ import io.culver.node.api.Table;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
+import io.culver.node.site.link.Together;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -101,9 +107,19 @@ public final class ChangeList {
                 .map(LogPositions.Stored::lastBase);
     }
 
-    /** Absent if it was confirmed meanwhile. */
-    public Optional<Primary.Pending> find(AccountId id) {
-        return rows.find(STANDBY, id).flatMap(it -> pending(id, it));
+    /** Some changes, and whether they are all. */
+    public record Listing(List<Primary.Pending> pending, boolean isWhole) {}
+
+    /** Up to {@link SiteLimits#CHANGES} changes of these parts. */
+    public Listing read(Set<Integer> parts) {
+        var found =
+                rows.listRows(
+                        STANDBY, it -> parts.contains(RecordKey.partOf(it)), SiteLimits.CHANGES);
+        List<Optional<Primary.Pending>> all =
+                Together.map(
+                        List.copyOf(found.entrySet()), it -> pending(it.getKey(), it.getValue()));
+        return new Listing(
+                all.stream().flatMap(Optional::stream).toList(), found.size() < SiteLimits.CHANGES);
     }
 
     private Optional<Primary.Pending> pending(AccountId id, LogPositions.Stored row) {
@@ -124,13 +140,30 @@ public final class ChangeList {
                 new Primary.Pending(it.key, false, row.version() + " " + it.change, ModSeq.ZERO));
     }
 
-    public void confirm(Primary.Pending stored) {
+    /** Deletes the positions of what the standby has stored: those of accounts slice by slice. */
+    public void confirm(List<Primary.Pending> stored) {
+        Map<DirectorySlice, Map<AccountId, Primary.Pending>> slices = new LinkedHashMap<>();
+        for (Primary.Pending it : stored) {
+            if (it.key().isAccount()) {
+                AccountId id = it.isOfLog() ? it.key().id() : idOf(it.key());
+                slices.computeIfAbsent(STANDBY.sliceOf(id), _ -> new LinkedHashMap<>()).put(id, it);
+            }
+        }
+        Together.forEach(List.copyOf(slices.values()), this::confirmAccounts);
+        Together.forEach(
+                stored.stream().filter(it -> !it.key().isAccount()).toList(), this::confirmRecord);
+    }
+
+    private void confirmAccounts(Map<AccountId, Primary.Pending> slice) {
+        rows.deleteIf(
+                STANDBY,
+                List.copyOf(slice.keySet()),
+                (id, row) -> isDone(Objects.requireNonNull(slice.get(id)), row));
+    }
+
+    private void confirmRecord(Primary.Pending stored) {
         String[] ticket = stored.ticket().split(" ", 2);
         UUID version = UUID.fromString(ticket[0]);
-        if (stored.isOfLog()) {
-            confirmLog(stored.key().id(), version, stored.reached());
-            return;
-        }
         AccountId id = idOf(stored.key());
         if (rows.delete(STANDBY, id, version) && ticket.length > 1) {
             var _ =
@@ -141,15 +174,16 @@ public final class ChangeList {
     }
 
     /**
-     * The position stays while a commit can still be appended to the head. One beyond the head is
-     * of a log that was replaced.
+     * The position of a log stays while a commit can still be appended to the head. One beyond the
+     * head is of a log that was replaced.
      */
-    private void confirmLog(AccountId account, UUID listed, ModSeq head) {
-        rows.find(STANDBY, account)
-                .filter(it ->
-                        head.isAfter(it.lastBase())
-                                || (it.version().equals(listed) && it.lastBase().isAfter(head)))
-                .ifPresent(it -> logs.forget(account, it));
+    private static boolean isDone(Primary.Pending stored, LogPositions.Stored row) {
+        boolean isAsListed = row.version().toString().equals(stored.ticket());
+        if (!stored.isOfLog()) {
+            return isAsListed;
+        }
+        ModSeq head = stored.reached();
+        return head.isAfter(row.lastBase()) || (isAsListed && row.lastBase().isAfter(head));
     }
 
     private Table<Named> keys(AccountId id) {

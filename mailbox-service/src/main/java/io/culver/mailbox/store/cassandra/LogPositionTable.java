@@ -1,8 +1,12 @@
 package io.culver.mailbox.store.cassandra;
 
+import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
 import io.culver.accounts.store.DirectorySlice;
+import io.culver.mailbox.limits.ReceiverLimits;
 import io.culver.mailbox.store.LogPosition;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.SharedPositionRows;
@@ -11,9 +15,16 @@ import io.culver.model.ModSeq;
 import io.culver.storage.cassandra.Columns;
 import io.culver.storage.cassandra.CqlClient;
 import io.culver.storage.cassandra.VersionMark;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 
 /**
  * Table {@code log_position}: one partition per receiver and slice. Written conditionally only.
@@ -40,12 +51,24 @@ final class LogPositionTable implements LogPositions {
             SELECT account_id FROM log_position WHERE receiver = :receiver AND slice = :slice
             """;
 
+    private static final String ROWS =
+            """
+            SELECT account_id, version, turn, known_seq, part, last_base FROM log_position
+            WHERE receiver = :receiver AND slice = :slice
+            """;
+    private static final String SOME_ROWS = ROWS + " AND account_id IN :accounts";
+
+    /** Rows in one round of Paxos. With more, it is likelier that one has changed. */
+    private static final int DELETED_TOGETHER = 25;
+
     private final CqlClient client;
     private final SharedPositionRows shared;
     private final PreparedStatement swap;
     private final PreparedStatement delete;
     private final PreparedStatement select;
     private final PreparedStatement list;
+    private final PreparedStatement rows;
+    private final PreparedStatement someRows;
 
     LogPositionTable(CqlClient client) {
         this.client = client;
@@ -54,18 +77,22 @@ final class LogPositionTable implements LogPositions {
         delete = client.prepare(DELETE);
         select = client.prepare(SELECT);
         list = client.prepare(LIST);
+        rows = client.prepare(ROWS);
+        someRows = client.prepare(SOME_ROWS);
     }
 
     @Override
     public Optional<Stored> find(Receiver receiver, AccountId account) {
         return client.row(of(select, receiver, account).setIdempotent(true))
-                .map(row ->
-                        new Stored(
-                                Columns.uuid(row, "version"),
-                                Columns.uuid(row, "turn"),
-                                new LogPosition(
-                                        new ModSeq(row.getLong("known_seq")), row.getLong("part")),
-                                new ModSeq(row.getLong("last_base"))));
+                .map(LogPositionTable::stored);
+    }
+
+    private static Stored stored(Row row) {
+        return new Stored(
+                Columns.uuid(row, "version"),
+                Columns.uuid(row, "turn"),
+                new LogPosition(new ModSeq(row.getLong("known_seq")), row.getLong("part")),
+                new ModSeq(row.getLong("last_base")));
     }
 
     /** If there is no row, the condition that the version is null holds. */
@@ -85,8 +112,67 @@ final class LogPositionTable implements LogPositions {
 
     @Override
     public boolean delete(Receiver receiver, AccountId account, UUID expected) {
-        return client.conditionally(of(delete, receiver, account).setUuid("expected", expected))
-                .isApplied();
+        return client.conditionally(deletion(receiver, account, expected)).isApplied();
+    }
+
+    private BoundStatement deletion(Receiver receiver, AccountId account, UUID expected) {
+        return of(delete, receiver, account).setUuid("expected", expected);
+    }
+
+    /** Rounds of Paxos on one partition compete, also with those that commits wait for. */
+    @Override
+    public void deleteIf(
+            Receiver receiver, List<AccountId> accounts, BiPredicate<AccountId, Stored> isDone) {
+        accounts.stream()
+                .gather(Gatherers.windowFixed(DELETED_TOGETHER))
+                .forEach(some -> deleteTogether(receiver, some, isDone));
+    }
+
+    private void deleteTogether(
+            Receiver receiver, List<AccountId> accounts, BiPredicate<AccountId, Stored> isDone) {
+        BoundStatement read =
+                of(someRows, receiver, receiver.sliceOf(accounts.getFirst()))
+                        .setList(
+                                "accounts",
+                                accounts.stream().map(AccountId::value).toList(),
+                                UUID.class);
+        List<BoundStatement> deletions =
+                read(read).stream()
+                        .filter(it -> isDone.test(it.getKey(), it.getValue()))
+                        .map(it -> deletion(receiver, it.getKey(), it.getValue().version()))
+                        .toList();
+        var batch = BatchStatement.newInstance(DefaultBatchType.UNLOGGED).addAll(deletions);
+        if (deletions.size() < 2 || !client.conditionally(batch.setIdempotent(false)).isApplied()) {
+            for (BoundStatement one : deletions) {
+                var _ = client.conditionally(one);
+            }
+        }
+    }
+
+    @Override
+    public Map<AccountId, Stored> listRows(
+            Receiver receiver, Predicate<DirectorySlice> slices, int limit) {
+        Map<AccountId, Stored> found = new LinkedHashMap<>();
+        receiver.slices().stream()
+                .filter(slices)
+                .map(slice -> of(rows, receiver, slice))
+                .gather(Gatherers.mapConcurrent(ReceiverLimits.SLICES_AT_ONCE, this::read))
+                .flatMap(List::stream)
+                .limit(limit)
+                .forEach(it -> found.put(it.getKey(), it.getValue()));
+        return found;
+    }
+
+    private List<Map.Entry<AccountId, Stored>> read(BoundStatement query) {
+        List<Map.Entry<AccountId, Stored>> found = new ArrayList<>();
+        client.scan(
+                query,
+                row ->
+                        found.add(
+                                Map.entry(
+                                        new AccountId(Columns.uuid(row, "account_id")),
+                                        stored(row))));
+        return found;
     }
 
     @Override
