@@ -17,6 +17,8 @@ import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.WrongUsage;
 import io.culver.node.record.AccountRecord;
+import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.standby.ReinitWalk;
 import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.transfer.grpc.AccountPartBatches;
@@ -27,7 +29,9 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /** Only a standby runs it, so its caller is the operator, on this machine. */
 @Description(
@@ -42,8 +46,7 @@ import java.util.function.Consumer;
         })
 public record ReinitAccounts(
         @Argument(label = "NAME", text = "The account's login name.") Optional<LoginName> account,
-        @Argument(option = "--all", text = "All accounts that are left out until this command.")
-                boolean all,
+        @Argument(option = "--all", text = "All accounts that wait for this command.") boolean all,
         @Argument(
                         option = "--keep",
                         label = "DIR",
@@ -76,19 +79,22 @@ public record ReinitAccounts(
     @Override
     public ReinitAccounts.Progress run(
             Call<SiteTopic> on, Consumer<ReinitAccounts.Progress> progress) {
-        long count = 0;
-        for (LeftOut it : on.topic().standby().toDiscard(account)) {
-            var before = new Progress(false, count++);
-            keep.ifPresent(directory ->
-                    pack(
-                            on.topic(),
-                            it.key().id(),
-                            Path.of(directory),
-                            () -> progress.accept(before)));
-            on.topic().standby().discard(it);
-            progress.accept(before);
+        SiteTopic topic = on.topic();
+        var count = new AtomicLong();
+        LongConsumer discarded =
+                more -> progress.accept(new Progress(false, count.addAndGet(more)));
+        Optional<ReinitWalk.Keeper> keeper =
+                keep.map(Path::of).map(directory -> (id, step) -> pack(topic, id, directory, step));
+        for (LeftOut named : topic.standby().toDiscard(account)) {
+            keeper.ifPresent(it -> it.keep(named.key().id(), () -> discarded.accept(0)));
+            topic.standby().discard(named);
+            discarded.accept(1);
         }
-        return new Progress(true, count);
+        // A paused standby does not call its primary.
+        if (all && topic.node().here().site().current().role() == SiteRole.STANDBY) {
+            topic.reinit().run(keeper, discarded);
+        }
+        return new Progress(true, count.get());
     }
 
     private static void pack(SiteTopic topic, AccountId id, Path directory, Runnable step) {

@@ -25,6 +25,7 @@ import io.culver.node.site.link.SiteNetwork;
 import io.culver.node.site.primary.PrimaryCommands;
 import io.culver.node.site.primary.ServedPrimary;
 import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.standby.ReinitWalk;
 import io.culver.node.site.standby.SiteParts;
 import io.culver.node.site.standby.StandbyCommands;
 import io.culver.node.site.standby.StandbyNode;
@@ -72,6 +73,7 @@ public final class SiteTopic implements Topic {
     private final ServedPrimary served;
     private final PrimaryCommands primary;
     private final SiteRounds rounds;
+    private final ReinitWalk reinit;
 
     public SiteTopic(MailboxService core, SiteStore here, SiteConfig config, Neighbours others) {
         this.others = others;
@@ -99,6 +101,7 @@ public final class SiteTopic implements Topic {
                         core.node().clock(),
                         "");
         rounds = new SiteRounds(node, others.transfers().all());
+        reinit = new ReinitWalk(node, others.transfers().all());
         core.copy().holdWhile(() -> !here.site().known().serves());
         here.site()
                 .onNewRole(site -> {
@@ -172,6 +175,10 @@ public final class SiteTopic implements Topic {
 
     StandbyCommands standby() {
         return new StandbyCommands(node);
+    }
+
+    ReinitWalk reinit() {
+        return reinit;
     }
 
     Optional<String> trouble() {

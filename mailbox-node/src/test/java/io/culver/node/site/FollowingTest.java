@@ -4,12 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.api.RecordJson;
@@ -19,8 +22,11 @@ import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.Assignment;
 import io.culver.node.site.standby.Fetchers;
+import io.culver.node.site.standby.ReinitWalk;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.LeftOut;
+import io.culver.node.site.store.SiteRows;
+import io.culver.node.walk.WalkTopic;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
 import java.time.Duration;
@@ -31,10 +37,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -353,5 +362,57 @@ class FollowingTest {
         assertEquals(before, complete());
         assertSame(BOB);
         assertEquals(List.of(ADA), primary.here.changes().list(_ -> true, 10));
+    }
+
+    @Test
+    void reinitFindsWhatIsNotLeftOutAndResumes() {
+        var _ = pair(2);
+        overflowWithAda();
+        var walk =
+                new ReinitWalk(
+                        standby.node, WalkTopic.of(standby.core, Optional.empty()).accounts());
+        List<AccountId> kept = new CopyOnWriteArrayList<>();
+        Optional<ReinitWalk.Keeper> keeper = Optional.of((account, _) -> kept.add(account));
+        standby.meanwhile = _ -> standby.pass();
+        var atTheEnd = new SiteRows.Reinit(standby.here.rows().completeness().epoch(), "1023 z");
+
+        standby.here.rows().setReinit(Optional.of(atTheEnd));
+        walk.run(keeper, _ -> {});
+        assertEquals(List.of(), kept);
+
+        var count = new AtomicLong();
+        walk.run(keeper, count::addAndGet);
+        walk.run(Optional.empty(), count::addAndGet);
+        assertEquals(List.of(ADA), kept);
+        assertEquals(1, count.get());
+        assertSame(ADA);
+    }
+
+    @Test
+    void anInterruptedReinitHasStoredItsPosition() {
+        var _ = pair(0);
+        for (int i = 0; i < 1_000; i++) {
+            var entry = new DirectoryEntry(new LoginName("user" + i), id(i), PasswordHash.NONE);
+            assertTrue(standby.raw.accounts().directory().add(entry));
+        }
+        var inSlices = new SiteRows.Reinit(standby.here.rows().completeness().epoch(), "0000");
+        standby.here.rows().setReinit(Optional.of(inSlices));
+        var walk =
+                new ReinitWalk(
+                        standby.node, WalkTopic.of(standby.core, Optional.empty()).accounts());
+        LongConsumer interrupt =
+                _ -> {
+                    if (!standby.here.rows().reinit().orElseThrow().equals(inSlices)) {
+                        throw new CancellationException();
+                    }
+                };
+        assertThrows(CancellationException.class, () -> walk.run(Optional.empty(), interrupt));
+
+        standby.onLink =
+                (_, _, _) -> {
+                    throw new LinkFailure("cut");
+                };
+        walk.run(Optional.empty(), _ -> {});
+        assertThrows(MailException.class, () -> walk.run(Optional.empty(), _ -> {}));
     }
 }

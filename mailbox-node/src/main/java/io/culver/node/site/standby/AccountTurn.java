@@ -455,13 +455,15 @@ final class AccountTurn implements LogCopy.Watcher {
     }
 
     /** Sweeping believes the times of entries. */
+    static boolean isMisdated(Entry entry, Optional<Instant> complete, Instant now) {
+        return complete.isPresent()
+                && (entry.time().isBefore(complete.get().minus(RetentionLimits.LEAST_AGE))
+                        || entry.time().isAfter(now.plus(SiteLimits.CLOCKS)));
+    }
+
     @Override
     public void beforeAppending(Entry entry) {
-        if (complete.filter(
-                        it ->
-                                entry.time().isBefore(it.minus(RetentionLimits.LEAST_AGE))
-                                        || entry.time().isAfter(node.now().plus(SiteLimits.CLOCKS)))
-                .isPresent()) {
+        if (isMisdated(entry, complete, node.now())) {
             throw new Stop(
                     LeftOut.Cause.REFUSED,
                     "The primary has dated a change " + entry.time() + REINIT);

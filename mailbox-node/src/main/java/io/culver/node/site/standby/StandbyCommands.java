@@ -291,7 +291,7 @@ public record StandbyCommands(StandbyNode node) {
         if (only.isPresent()) {
             return row.account().equals(only);
         }
-        return row.cause() == LeftOut.Cause.FORKED || row.cause() == LeftOut.Cause.REFUSED;
+        return row.waitsForReinit();
     }
 
     /**

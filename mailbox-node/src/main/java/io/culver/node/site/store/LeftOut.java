@@ -51,4 +51,9 @@ public record LeftOut(
     public boolean isUnderWay() {
         return cause == Cause.UNFINISHED || cause == Cause.DISCARDED;
     }
+
+    /** Whether only an operator's decision ends it. */
+    public boolean waitsForReinit() {
+        return cause == Cause.FORKED || cause == Cause.REFUSED;
+    }
 }

@@ -139,6 +139,23 @@ public record SiteRows(Registry registry, StoredSecrets secrets) {
                 .orElseThrow();
     }
 
+    /**
+     * How far an unfinished {@code site reinit --all} is. Its fields are stored.
+     *
+     * @param epoch that of the {@link Completeness}: once a store has gone back again, it begins
+     *     anew
+     * @param after a slice and an account id
+     */
+    public record Reinit(int epoch, String after) {}
+
+    public Optional<Reinit> reinit() {
+        return new Table<>(registry, PASSES, Reinit.class).find("reinit");
+    }
+
+    public void setReinit(Optional<Reinit> next) {
+        var _ = new Table<>(registry, PASSES, Reinit.class).update("reinit", _ -> next);
+    }
+
     private Table<LeftOut> leftOutRows(int part) {
         return new Table<>(registry, SiteSections.LEFT_OUT.at(part), LeftOut.class);
     }

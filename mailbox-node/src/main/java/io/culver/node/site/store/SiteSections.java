@@ -22,9 +22,9 @@ public final class SiteSections {
     static final Section PASSES =
             new Section(
                     "site-passes",
-                    "`heard`, `completeness`",
+                    "`heard`, `completeness`, `reinit`",
                     "what the primary has heard; how far the standby is",
-                    Bound.readByName("2"),
+                    Bound.readByName("3"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
     static final Section LEFT_OUT =
