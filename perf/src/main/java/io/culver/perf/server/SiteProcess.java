@@ -1,6 +1,7 @@
 package io.culver.perf.server;
 
 import io.culver.standalone.administration.AdministrationClient;
+import io.culver.testkit.net.ReservedPort;
 import io.culver.testkit.net.TcpLink;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -23,6 +24,7 @@ public final class SiteProcess implements RunningSite {
     private final InetSocketAddress imap = FreePort.next();
     private final InetSocketAddress lmtp = FreePort.next();
     private final InetSocketAddress port = FreePort.next();
+    private final int managementPort = ReservedPort.next();
     private final TcpLink link = new TcpLink(port);
     private ServerProcess process;
     private AdministrationClient client;
@@ -38,6 +40,7 @@ public final class SiteProcess implements RunningSite {
                 environment.put(
                         key.toUpperCase(Locale.ROOT).replaceAll("[.-]", "_"), value.toString()));
         environment.put("CULVER_WARM_UP", "false");
+        environment.put("CULVER_MANAGEMENT_PORT", Integer.toString(managementPort));
         process = launch();
         client = AdministrationClient.open(data());
     }
@@ -78,6 +81,10 @@ public final class SiteProcess implements RunningSite {
     @Override
     public TcpLink link() {
         return link;
+    }
+
+    public Metrics metrics() throws IOException {
+        return Metrics.read(managementPort);
     }
 
     public Duration processorTime() {

@@ -75,6 +75,17 @@ final class Mta implements AutoCloseable {
         return (acknowledged.size() - before) / Sites.secondsSince(begun);
     }
 
+    /** Delivers about this many messages, to the accounts in turn. Returns their number. */
+    static int deliverSome(RunningSite site, List<String> accounts, int count) {
+        var mta = new Mta(site, accounts, Duration.ZERO);
+        try (mta) {
+            while (mta.acknowledged.size() < count) {
+                mta.await(1);
+            }
+        }
+        return mta.acknowledged.size();
+    }
+
     void await(int more) {
         int wanted = acknowledged.size() + more;
         Eventually.eventually(() -> acknowledged.size() >= wanted);

@@ -2,12 +2,10 @@ package io.culver.perf.sites;
 
 import io.culver.node.site.PauseSite;
 import io.culver.node.site.PromoteSite;
-import io.culver.node.site.RemoveSite;
 import io.culver.node.site.ResumeSite;
 import io.culver.node.site.ShowSite;
 import io.culver.node.site.SiteStatus;
 import io.culver.perf.measure.BenchmarkMail;
-import io.culver.perf.report.Samples;
 import io.culver.perf.server.CqlCosts;
 import io.culver.perf.server.CqlProxy;
 import io.culver.perf.server.SiteProcess;
@@ -23,8 +21,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** What a standby costs, and how fast it is. Each case returns a line of figures. */
 record SiteCosts(Sites sites) {
@@ -69,57 +65,12 @@ record SiteCosts(Sites sites) {
         }
     }
 
-    /**
-     * Rounds with and without a standby take turns. The standby shares the processors, so the
-     * primary's own time is measured, too.
-     */
-    String cost(StoreSetting store) throws IOException, InterruptedException {
-        List<String> accounts = Sites.names(0, 100);
-        double[][] rates = new double[3][ROUNDS];
-        double[][] micros = new double[3][ROUNDS];
-        try (SiteProcess primary = sites.start(store, Map.of());
-                SiteProcess standby = sites.embedded()) {
-            primary.addAccounts(accounts);
-            for (int round = -1; round < ROUNDS; round++) {
-                standby.follow(primary);
-                standby.awaitComplete();
-                for (int kind = 0; kind < (round < 0 ? 1 : 3); kind++) {
-                    if (kind > 0) {
-                        var _ =
-                                kind == 1
-                                        ? standby.run(new PauseSite())
-                                        : primary.run(new RemoveSite("other"));
-                    }
-                    try (var mta = new Mta(primary, accounts, Duration.ZERO)) {
-                        Duration before = primary.processorTime();
-                        rates[kind][Math.max(0, round)] = mta.rate(round < 0 ? WARM_UP : ROUND);
-                        micros[kind][Math.max(0, round)] =
-                                primary.processorTime().minus(before).toNanos()
-                                        / 1e3
-                                        / mta.acknowledged.size();
-                    }
-                }
-            }
-        }
-        return IntStream.range(0, 3)
-                .mapToObj(it ->
-                        String.format(
-                                Locale.ROOT,
-                                "%s: %.0f deliveries a second, %.0f µs of the primary each",
-                                List.of("followed", "standby away", "no standby").get(it),
-                                Samples.of(rates[it]).median(),
-                                Samples.of(micros[it]).median()))
-                .collect(Collectors.joining("; "));
-    }
-
     /** The statements of a primary on Cassandra, without a standby and with one. */
     String statements(int most) throws IOException, InterruptedException {
         List<String> found = new ArrayList<>();
         try (CqlProxy proxy = CqlProxy.before(sites.cassandra().get().contactPoint());
                 SiteProcess primary =
-                        sites.start(
-                                sites.keyspace(proxy.address()),
-                                Map.of("culver.mailbox.swept-accounts-per-second", 0));
+                        sites.start(sites.keyspace(proxy.address()), Sites.NO_SWEEPING);
                 SiteProcess standby =
                         sites.start(
                                 new StoreSetting.Embedded(), Map.of("culver.site.pause", "5s"))) {
@@ -176,7 +127,7 @@ record SiteCosts(Sites sites) {
     /** The processor time of idle sites, and a forced promotion. */
     String accounts(int most) throws IOException, InterruptedException {
         List<String> found = new ArrayList<>();
-        Map<String, Object> keys = Map.of("culver.mailbox.swept-accounts-per-second", 0);
+        Map<String, Object> keys = Sites.NO_SWEEPING;
         try (SiteProcess primary = sites.start(new StoreSetting.Embedded(), keys);
                 SiteProcess standby = sites.start(new StoreSetting.Embedded(), keys)) {
             standby.follow(primary);

@@ -8,9 +8,11 @@ import io.culver.perf.server.SiteCluster;
 import io.culver.perf.server.SiteProcess;
 import io.culver.perf.server.StoreSetting;
 import io.culver.testkit.cassandra.CassandraNode;
+import io.culver.testkit.cassandra.CassandraProcess;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,6 +25,14 @@ import java.util.stream.IntStream;
  * @param cassandra starts its node when it is first needed
  */
 public record Sites(CulverBuild build, Path directory, Supplier<CassandraNode> cassandra) {
+    static final Map<String, Object> NO_SWEEPING =
+            Map.of("culver.mailbox.swept-accounts-per-second", 0);
+
+    /** The processor time of Cassandra; zero if it runs in a container. */
+    Duration cassandraTime() {
+        return cassandra.get() instanceof CassandraProcess it ? it.processorTime() : Duration.ZERO;
+    }
+
     SiteProcess embedded() throws IOException, InterruptedException {
         return start(new StoreSetting.Embedded(), Map.of());
     }

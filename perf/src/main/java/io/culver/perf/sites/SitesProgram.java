@@ -4,7 +4,6 @@ import io.culver.perf.report.KeptResults;
 import io.culver.perf.report.Machine;
 import io.culver.perf.scale.Storms;
 import io.culver.perf.server.CulverBuild;
-import io.culver.perf.server.StoreSetting;
 import io.culver.testkit.cassandra.CassandraNode;
 import io.culver.testkit.cassandra.CommitLogSync;
 import io.culver.testkit.cassandra.NodeSetting;
@@ -44,14 +43,14 @@ public final class SitesProgram {
                             }
                             return started.getFirst();
                         });
-        Map<String, Callable<String>> cases = cases(sites);
-        List<String> wanted =
-                arguments.length > 2
-                        ? List.of(arguments).subList(2, arguments.length)
-                        : List.copyOf(cases.keySet());
+        List<String> wanted = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
+        Map<String, Callable<String>> cases = cases(sites, wanted.remove("--small") ? 25 : 500);
+        if (wanted.isEmpty()) {
+            wanted.addAll(cases.keySet());
+        }
         if (!cases.keySet().containsAll(wanted)) {
             System.err.println(
-                    "Usage: perf/sites [CASE...], with these cases: "
+                    "Usage: perf/sites [--small] [CASE...], with these cases: "
                             + String.join(" ", cases.keySet()));
             System.exit(2);
         }
@@ -72,7 +71,7 @@ public final class SitesProgram {
         KeptResults.of(home, "perf/sites").finish(text.toString());
     }
 
-    private static Map<String, Callable<String>> cases(Sites sites) {
+    private static Map<String, Callable<String>> cases(Sites sites, int accounts) {
         var costs = new SiteCosts(sites);
         var storms =
                 new SiteStorms(
@@ -81,14 +80,13 @@ public final class SitesProgram {
                         new SplittableRandom());
         Map<String, Callable<String>> cases = new LinkedHashMap<>();
         cases.put("lag", costs::lag);
-        cases.put("cost", () -> costs.cost(new StoreSetting.Embedded()));
+        cases.put("cost", new PrimaryCost(sites, 10 * accounts)::embedded);
         cases.put("copy", () -> costs.copy(200_000));
         cases.put("accounts", () -> costs.accounts(100_000));
         cases.put("forced", () -> storms.forced(false));
         cases.put("clusters", () -> storms.forced(true));
-        cases.put(
-                "cassandra",
-                () -> costs.cost(sites.keyspace(sites.cassandra().get().contactPoint())));
+        cases.put("cassandra", new PrimaryCost(sites, accounts)::onCassandra);
+        cases.put("follow", new FollowingRate(sites, 2 * accounts)::measure);
         cases.put("statements", () -> costs.statements(100_000));
         cases.put("switch", () -> storms.planned(false));
         cases.put("kills", () -> storms.planned(true));

@@ -108,6 +108,10 @@ public final class CassandraProcess implements CassandraNode {
         return new Management(managementPort(), directory);
     }
 
+    public synchronized Duration processorTime() {
+        return Objects.requireNonNull(process).info().totalCpuDuration().orElseThrow();
+    }
+
     public synchronized boolean isAlive() {
         return process != null && process.isAlive();
     }
