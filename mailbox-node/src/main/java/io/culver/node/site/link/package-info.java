@@ -7,9 +7,9 @@
  * Invitation}.
  *
  * <p>A {@code RecordKey} names what is shipped as a whole: an account, or a record such as a row of
- * the registry. Each key is in one of {@code SiteLimits.PARTS} parts, by which the nodes of a
- * standby divide their work. An account consists of its log with the contents, its {@code
- * AccountRecord}, and the positions of receivers in {@code Unsent}.
+ * the registry. Each key is in one of {@code SiteLimits.PARTS} parts, each with passes of its own.
+ * An account consists of its log with the contents, its {@code AccountRecord}, and the positions of
+ * receivers in {@code Unsent}.
  *
  * <p>A {@code LinkFailure} concerns the other site as a whole, and ends a pass. A {@code
  * MailException} from a call for one account or record only leaves that one out.

@@ -7,13 +7,15 @@
  * its node:
  *
  * <ol>
- *   <li>It requests the list of changes, and adds a few of the {@code LeftOutRows} to try them
- *       again.
- *   <li>It gives each account an {@code AccountTurn}. There, {@code LogCopy} appends the primary's
- *       entries unchanged, and fetches their messages with {@code ContentCopy}. {@code RecordCopy}
- *       writes what the account has besides its log, and {@code NameCopy} its names. These come
- *       last, so a first copy cannot be found by name before it has its log. A record that is no
- *       account needs only {@code RecordCopy}.
+ *   <li>It requests the list of changes, and adds some of what is left out, to try it again. {@code
+ *       PassWork} divides these into an {@code Assignment} for each call, which {@code Fetchers}
+ *       sends to the node of its accounts.
+ *   <li>There, {@code BatchTurns} calls the primary, and gives each account an {@code AccountTurn},
+ *       which carries out a {@code Verdict}. {@code LogCopy} appends the primary's entries
+ *       unchanged, and fetches their messages with {@code ContentCopy}. {@code RecordCopy} writes
+ *       what the account has besides its log, and {@code NameCopy} its names. These come last, so a
+ *       first copy cannot be found by name before it has its log. A record that is no account needs
+ *       only {@code RecordCopy}.
  *   <li>It stores the time at which it began, if the primary's list was whole and everything has
  *       been compared.
  *   <li>It confirms the changes, so that the primary no longer lists them.
@@ -31,8 +33,8 @@
  * {@code StandbyNode} gives all these classes the node's store, its clock and the connection to the
  * primary.
  *
- * <p>A pass works on up to {@code SiteLimits.AT_ONCE} accounts concurrently, with one turn for
- * each. Its writes run as {@code StandbyWork.FOLLOWING}, which the store refuses once the site is
+ * <p>{@code RunningTurns} bounds the turns of a node, and lets slow ones continue after their pass.
+ * Their writes run as {@code StandbyWork.FOLLOWING}, which the store refuses once the site is
  * paused or promoted.
  */
 @NullMarked
