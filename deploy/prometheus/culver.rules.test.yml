@@ -192,6 +192,19 @@ tests:
             exp_annotations:
               summary: Events at a have waited for over an hour; they are lost after the retention
               runbook: docs/integrating/events.md#when-a-receiver-is-away
+  - name: a rescue raises an alarm while it is due
+    interval: 1m
+    input_series:
+      - {series: 'culver_site_rescues_due{job="culver", instance="a"}', values: '1x20 0x20'}
+    alert_rule_test:
+      - alertname: CulverRescueDue
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: culver}
+            exp_annotations:
+              summary: A former primary may have mail that is not rescued
+              runbook: docs/operating/site-lost.md#when-the-old-site-returns
+      - {alertname: CulverRescueDue, eval_time: 30m, exp_alerts: []}
   - name: a standby raises alarms once it falls behind, leaves something out, or differs
     interval: 1m
     input_series:

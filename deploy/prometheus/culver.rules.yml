@@ -277,6 +277,13 @@ groups:
         annotations:
           summary: "The standby leaves out accounts or records"
           runbook: docs/operating/standby.md#watch-it
+      - alert: CulverRescueDue
+        expr: >-
+          max by (job) (culver_site_rescues_due) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "A former primary may have mail that is not rescued"
+          runbook: docs/operating/site-lost.md#when-the-old-site-returns
       - alert: CulverSitesDiffered
         expr: >-
           sum by (job) (increase(culver_site_differences_total[1h])) > 0

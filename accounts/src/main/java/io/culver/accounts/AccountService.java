@@ -73,6 +73,7 @@ public final class AccountService implements AutoCloseable {
     private final AppPasswords appPasswords;
     private final SecondFactors secondFactors;
     private final ActingUsers actingUsers;
+    private final Recipients recipients;
     private final Authenticator authenticator;
     private final StandardQuotas quotas;
     private final List<BindableService> forNodes;
@@ -120,6 +121,7 @@ public final class AccountService implements AutoCloseable {
         actingUsers = new ActingUsers(credentials, revoked::revoked);
         ScramLogins scram = scram(config.scram(), node);
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
+        recipients = new Recipients(store, accounts, forms, identities, clock);
         var external = new ExternalLogins(identities, store.directory(), accounts);
         var byPassword =
                 new PasswordLogins(
@@ -140,7 +142,7 @@ public final class AccountService implements AutoCloseable {
                 List.of(
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
-                        directory(node, identities));
+                        directory(node));
     }
 
     private void accessChanged(AccountId account, AccessChange change) {
@@ -175,7 +177,7 @@ public final class AccountService implements AutoCloseable {
                 plain.registry());
     }
 
-    private BindableService directory(AccountEnvironment node, IdentitySources identities) {
+    private BindableService directory(AccountEnvironment node) {
         return new DirectoryGrpcService(
                 throttle,
                 authenticator,
@@ -184,7 +186,7 @@ public final class AccountService implements AutoCloseable {
                 grants,
                 node.clock(),
                 accounts,
-                new Recipients(store, accounts, forms, identities, node.clock()),
+                recipients,
                 node.streams());
     }
 
@@ -256,6 +258,10 @@ public final class AccountService implements AutoCloseable {
 
     public ActingUsers actingUsers() {
         return actingUsers;
+    }
+
+    public Recipients recipients() {
+        return recipients;
     }
 
     public Authenticator authenticator() {

@@ -223,7 +223,7 @@ public final class MailboxNode implements AutoCloseable {
                         core,
                         site,
                         settings.site(),
-                        new SiteTopic.Neighbours(events, tasks, transfers, past));
+                        new SiteTopic.Neighbours(access, events, tasks, transfers, past));
         dispatcher.checkBy(sites::check);
         TOPICS.forEach(it -> it.addTo(this));
         core.accounts().accounts().deletion().add(new TopicEraser(topics, declaredRows()));

@@ -9,6 +9,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Clock;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -27,6 +28,7 @@ public final class Recipients {
     private final NameForms forms;
     private final IdentitySources sources;
     private final RecipientLookups lookups;
+    private volatile BooleanSupplier mayLackAccounts = () -> false;
 
     public Recipients(
             AccountStore store,
@@ -40,6 +42,19 @@ public final class Recipients {
         this.forms = forms;
         this.sources = sources;
         this.lookups = new RecipientLookups(clock);
+    }
+
+    /** Sets when another site may have accounts that this one lacks. */
+    public void doubtWhile(BooleanSupplier condition) {
+        mayLackAccounts = condition;
+    }
+
+    /** The error for an address that nobody has here. {@code LIMIT} makes the MTA try again. */
+    public MailException unknown(boolean isForDelivery) {
+        return isForDelivery && mayLackAccounts.getAsBoolean()
+                ? new MailException(
+                        MailError.LIMIT, "Accounts are being recovered; try again later")
+                : new MailException(MailError.NO_SUCH_ACCOUNT, "No such recipient");
     }
 
     /**

@@ -183,8 +183,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         Recipient recipient =
                 recipients
                         .find(NameCodec.loginName(request.getAddress()))
-                        .orElseThrow(() ->
-                                new MailException(MailError.NO_SUCH_ACCOUNT, "No such recipient"));
+                        .orElseThrow(() -> recipients.unknown(request.getForDelivery()));
         Unary.answer(
                 response,
                 FindRecipientResponse.newBuilder()

@@ -21,6 +21,7 @@ import io.culver.proto.log.LogFacts;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Finds out who logs in. */
@@ -31,6 +32,7 @@ public final class Authenticator {
     private final ExternalLogins external;
     private final ActingUsers actingUsers;
     private volatile BiConsumer<AccountId, LoginName> actingListener = (_, _) -> {};
+    private volatile BooleanSupplier isActingSuspended = () -> false;
 
     public Authenticator(
             AccountDirectory directory,
@@ -48,6 +50,11 @@ public final class Authenticator {
     /** The listener gets each account to which another user logs in, and that user. */
     public void onActing(BiConsumer<AccountId, LoginName> listener) {
         actingListener = listener;
+    }
+
+    /** Sets when nobody may act for others. */
+    public void suspendActingWhile(BooleanSupplier condition) {
+        isActingSuspended = condition;
     }
 
     /** Absent unless browsers can log in at an OpenID provider. */
@@ -101,6 +108,11 @@ public final class Authenticator {
         }
         if (!actingUsers.contains(identity.account())) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "May not act for others");
+        }
+        if (isActingSuspended.getAsBoolean()) {
+            throw new MailException(
+                    MailError.AUTHENTICATION_FAILED,
+                    "Acting for others waits for 'culver site confirm'");
         }
         if (entry.isEmpty()) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "Nobody to act for");

@@ -65,7 +65,11 @@ public final class GrpcMailStore implements MailStore {
     @Override
     public Optional<Recipient> find(LoginName address) {
         Channel node = nodes.ofKey(address.value());
-        var request = FindRecipientRequest.newBuilder().setAddress(address.value()).build();
+        var request =
+                FindRecipientRequest.newBuilder()
+                        .setAddress(address.value())
+                        .setForDelivery(true)
+                        .build();
         try {
             FindRecipientResponse found =
                     calls.read(() ->

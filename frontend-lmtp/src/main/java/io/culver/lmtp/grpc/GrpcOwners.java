@@ -30,8 +30,12 @@ public final class GrpcOwners implements Owners {
     }
 
     @Override
-    public Optional<Owners.Owner> find(LoginName address) {
-        var request = FindRecipientRequest.newBuilder().setAddress(address.value()).build();
+    public Optional<Owners.Owner> find(LoginName address, Owners.Purpose purpose) {
+        var request =
+                FindRecipientRequest.newBuilder()
+                        .setAddress(address.value())
+                        .setForDelivery(purpose == Owners.Purpose.DELIVERY)
+                        .build();
         try {
             FindRecipientResponse found =
                     calls.read(() -> directory(address).findRecipient(request));

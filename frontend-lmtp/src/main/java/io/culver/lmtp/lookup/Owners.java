@@ -12,11 +12,19 @@ import java.util.Optional;
  * now.
  */
 public interface Owners {
+    /** Why an address is looked up. */
+    enum Purpose {
+        /** Its mail bounces if nobody has it. So the lookup fails while accounts may be missing. */
+        DELIVERY,
+        /** The address may well be foreign, and its mail must not wait for that. */
+        OTHER
+    }
+
     /**
      * The account that gets the mail for an address; empty only if it is certain that there is
      * none.
      */
-    Optional<Owner> find(LoginName address);
+    Optional<Owner> find(LoginName address, Purpose purpose);
 
     /**
      * Whether the account's quota allows one more message.
@@ -33,8 +41,8 @@ public interface Owners {
      */
     record Owner(AccountId account, String user, boolean isCatchAll) {}
 
-    /** As {@link #find(LoginName)}, for any text that an MTA sends as an address. */
-    default Optional<Owner> ownerOf(String address) {
+    /** As {@link #find}, for any text that an MTA sends as an address. */
+    default Optional<Owner> ownerOf(String address, Purpose purpose) {
         boolean isHalfQuoted = address.lastIndexOf('"') == 0;
         LoginName name;
         try {
@@ -42,7 +50,7 @@ public interface Owners {
         } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
-        return find(name);
+        return find(name, purpose);
     }
 
     /** Records that a message was not stored. Never fails. */

@@ -79,7 +79,7 @@ final class QuotaPolicy {
     private String action(String sender, String recipient, long octets) {
         try {
             Optional<AccountId> refusing =
-                    owners.ownerOf(recipient)
+                    owners.ownerOf(recipient, Owners.Purpose.OTHER)
                             .map(Owners.Owner::account)
                             .filter(it -> !owners.hasRoom(it, octets));
             refusing.ifPresent(it ->

@@ -60,9 +60,11 @@ final class Socketmap {
             return refusal("No such table; there are recipients and senders");
         }
         String address = request.value().substring(space + 1);
+        Owners.Purpose purpose =
+                table.equals(SENDERS) ? Owners.Purpose.OTHER : Owners.Purpose.DELIVERY;
         try {
             Optional<String> value =
-                    owners.ownerOf(address)
+                    owners.ownerOf(address, purpose)
                             .flatMap(it ->
                                     table.equals(SENDERS) ? sender(it) : Optional.of(address));
             log.answered(table, address, value.isPresent());

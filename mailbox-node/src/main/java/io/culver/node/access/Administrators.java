@@ -11,6 +11,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
 import io.culver.node.api.ListIndex;
+import io.culver.node.api.Suspension;
 import io.culver.node.api.Table;
 import java.time.Clock;
 import java.time.Instant;
@@ -35,6 +36,7 @@ public final class Administrators {
     private final ListIndex index;
     private final Clock clock;
     private final RandomGenerator random;
+    private volatile Suspension suspension = Suspension.NONE;
 
     Administrators(Registry registry, Peers peers, Clock clock, RandomGenerator random) {
         this.registry = registry;
@@ -72,7 +74,22 @@ public final class Administrators {
                         wanted.networks(),
                         maker.asMaker());
         maker.requireMayPassOn(added.rights());
+        suspension.exempt(secretOf(added));
         store(added);
+    }
+
+    /** To be called before the node serves. */
+    public void suspendBy(Suspension other) {
+        suspension = other;
+    }
+
+    boolean isSuspended(Administrator it) {
+        return suspension.covers(secretOf(it));
+    }
+
+    /** With the id, as appointed support has no token. */
+    private static String secretOf(Administrator it) {
+        return it.id() + " " + it.tokenHash();
     }
 
     /**
@@ -101,9 +118,10 @@ public final class Administrators {
     Secret renew(LoginName name, Optional<Instant> expires, Chain caller) {
         requireFuture(expires);
         Token token = Token.random(false, name.value(), random);
-        var _ =
+        Administrator stored =
                 rows.update(name.value(), row -> row.map(it -> renewed(it, token, expires, caller)))
                         .orElseThrow(() -> unknown(name));
+        suspension.exempt(secretOf(stored));
         return token.text();
     }
 

@@ -102,6 +102,10 @@ public final class Callers {
     }
 
     Caller admitted(Administrator it, Optional<InetSocketAddress> client) {
+        if (administrators.isSuspended(it)) {
+            throw Token.refusal(
+                    "the token is suspended after a forced promotion: ask the operator");
+        }
         Chain chain = administrators.chainOf(it);
         if (!administrators.holds(chain)) {
             throw Token.refusal("the rights have expired, or have ended with those of their maker");
@@ -131,7 +135,8 @@ public final class Callers {
         return switch (parts[0]) {
             case ADMINISTRATOR ->
                     administrator(parts)
-                            .filter(it -> !administrators.hasEnded(it))
+                            .filter(it ->
+                                    !administrators.hasEnded(it) && !administrators.isSuspended(it))
                             .map(Callers::of);
             case USER -> user(parts).map(it -> of(it.login(), it.account()));
             default -> Optional.empty();
@@ -201,6 +206,7 @@ public final class Callers {
                 administrators
                         .of(account)
                         .filter(it -> !Appointments.hasLeft(it, name, forms))
+                        .filter(it -> !administrators.isSuspended(it))
                         .map(administrators::chainOf)
                         .filter(counts)
                         .filter(administrators::holds)

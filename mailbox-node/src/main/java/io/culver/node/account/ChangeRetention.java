@@ -57,6 +57,11 @@ public record ChangeRetention(
     }
 
     @Override
+    public boolean deletesForGood() {
+        return now;
+    }
+
+    @Override
     public Audit audit() {
         if (now) {
             return Audit.of("drop-history").withAccount(account);

@@ -32,6 +32,11 @@ public record DeleteAccount(
         implements Operation<AccountTopic, Operation.Done> {
 
     @Override
+    public boolean deletesForGood() {
+        return now;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("delete-account").withAccount(account);
     }

@@ -38,6 +38,14 @@ public interface Operation<T extends Topic, R extends Record> {
         return OperationType.of(this).description().needs();
     }
 
+    /**
+     * Whether this call deletes mail or history before its retention ends. In the week after a
+     * promotion, only the operator may do that.
+     */
+    default boolean deletesForGood() {
+        return false;
+    }
+
     /** Whether this call is long work. An operation whose previews are quick overrides it. */
     default boolean isTask() {
         return OperationType.of(this).description().task();

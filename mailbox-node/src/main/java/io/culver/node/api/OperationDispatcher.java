@@ -6,6 +6,7 @@ import io.culver.mailbox.peer.Peers;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -17,7 +18,7 @@ public final class OperationDispatcher {
     private final AccountDirectory directory;
     private final Peers peers;
     private final Map<OperationType, Topic> topics = new ConcurrentHashMap<>();
-    private volatile Consumer<OperationType> siteCheck = _ -> {};
+    private volatile BiConsumer<Operation<?, ?>, Caller> siteCheck = (_, _) -> {};
 
     public OperationDispatcher(Accounts accounts, AccountDirectory directory, Peers peers) {
         this.accounts = accounts;
@@ -29,8 +30,8 @@ public final class OperationDispatcher {
         commands.types().forEach(it -> topics.put(it, topic));
     }
 
-    /** Sets what refuses operations while the site is not the primary. */
-    public void checkBy(Consumer<OperationType> check) {
+    /** Sets what refuses operations by the role of the site. */
+    public void checkBy(BiConsumer<Operation<?, ?>, Caller> check) {
         siteCheck = check;
     }
 
@@ -45,7 +46,7 @@ public final class OperationDispatcher {
 
     /** As {@link Operation#checkEarly}. */
     public <T extends Topic> void checkEarly(Operation<T, ?> operation, Caller caller) {
-        requireRunnable(operation);
+        requireRunnable(operation, caller);
         operation.checkEarly(call(topicOf(operation), caller));
     }
 
@@ -57,13 +58,13 @@ public final class OperationDispatcher {
     /** Runs an operation. The histories of the accounts that it changes show the caller. */
     public <T extends Topic, R extends Record> R run(
             Operation<T, R> operation, Caller caller, Continuation task, Consumer<R> progress) {
-        requireRunnable(operation);
+        requireRunnable(operation, caller);
         var call = new Call<>(topicOf(operation), caller, task, accounts, directory);
         return call.onBehalf(() -> operation.run(call, progress));
     }
 
-    private void requireRunnable(Operation<?, ?> operation) {
-        siteCheck.accept(OperationType.of(operation));
+    private void requireRunnable(Operation<?, ?> operation, Caller caller) {
+        siteCheck.accept(operation, caller);
         peers.require(operation.needs(), "'" + OperationType.of(operation).name() + "'");
     }
 

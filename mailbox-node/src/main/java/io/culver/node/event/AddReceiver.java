@@ -128,6 +128,7 @@ public record AddReceiver(
         EventReceiver added =
                 earlier.orElseGet(() ->
                         receivers.add(name.in(domain), wanted, uri, owner, () -> prepare(on)));
+        on.topic().receiverOwners().trust(added.key());
         return new Added(address.map(_ -> SignedCall.secret(added.key())));
     }
 

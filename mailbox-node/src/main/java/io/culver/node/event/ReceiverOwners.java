@@ -3,13 +3,16 @@ package io.culver.node.event;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import io.culver.model.DomainName;
+import io.culver.model.Secret;
 import io.culver.node.api.Caller;
+import io.culver.node.api.Suspension;
 import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.event.feed.EventCaller;
 import io.culver.node.event.feed.EventLimits;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -29,6 +32,7 @@ public final class ReceiverOwners {
     private final Clock clock;
     private final LoadingCache<Question, Instant> ends;
     private volatile Optional<Source> source = Optional.empty();
+    private volatile Suspension suspension = Suspension.NONE;
 
     ReceiverOwners(Clock clock) {
         this.clock = clock;
@@ -45,6 +49,16 @@ public final class ReceiverOwners {
         source = Optional.of(administrators);
     }
 
+    /** To be called before the node serves. */
+    public void suspendBy(Suspension other) {
+        suspension = other;
+    }
+
+    /** Records that a receiver has got this key at this site. */
+    void trust(Secret key) {
+        suspension.exempt(HexFormat.of().formatHex(key.reveal()));
+    }
+
     /** Makes a change of rights hold at once on this node. The others follow within seconds. */
     public void readAgain() {
         ends.invalidateAll();
@@ -56,6 +70,11 @@ public final class ReceiverOwners {
 
     /** Why the receiver must not be called. Its events wait, as if it had refused them. */
     Optional<EventCaller.Refusal> refusal(EventReceiver receiver) {
+        if (suspension.covers(HexFormat.of().formatHex(receiver.key().reveal()))) {
+            String reason =
+                    "it is suspended after a forced promotion: remove it, or confirm it by receiver renew";
+            return Optional.of(new EventCaller.Refusal(reason, Duration.ZERO));
+        }
         return receiver.owner()
                 .filter(it ->
                         !clock.instant()

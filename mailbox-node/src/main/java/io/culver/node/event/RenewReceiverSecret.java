@@ -45,7 +45,9 @@ public record RenewReceiverSecret(
         if (owners.refusal(receiver).isPresent()) {
             receivers.setOwner(receiver, owners.ownerFor(on.caller()));
         }
-        return new Renewed(SignedCall.secret(receivers.renewKey(receiver.name())));
+        Secret key = receivers.renewKey(receiver.name());
+        owners.trust(key);
+        return new Renewed(SignedCall.secret(key));
     }
 
     @Override

@@ -21,7 +21,8 @@ import io.culver.node.api.WrongUsage;
         atStandby = true,
         text = {
             "Adds a standby, and prints its invitation. Whoever has that can read all mail.",
-            "For the same name again, it revokes the earlier invitation and its standby. Version 0.3 refuses the store afterwards."
+            "For the same name again, it revokes the earlier invitation and its standby. Version 0.3 refuses the store afterwards.",
+            "At a former primary, the invitation is for 'site rescue'."
         })
 public record AddSite(@Argument(label = "NAME", text = "Any name for the standby.") String name)
         implements Operation<SiteTopic, AddSite.Invited> {
@@ -31,8 +32,12 @@ public record AddSite(@Argument(label = "NAME", text = "Any name for the standby
         }
     }
 
-    /** It is shown only once. */
-    public record Invited(Secret invitation) {}
+    /**
+     * It is shown only once.
+     *
+     * @param forRescue whether this site is a former primary, so that no standby can follow it
+     */
+    public record Invited(Secret invitation, boolean forRescue) {}
 
     @Override
     public Audit audit() {
@@ -41,12 +46,17 @@ public record AddSite(@Argument(label = "NAME", text = "Any name for the standby
 
     @Override
     public AddSite.Invited run(Call<SiteTopic> on) {
-        return new Invited(on.topic().primary().add(name).text());
+        return new Invited(
+                on.topic().primary().add(name).text(),
+                on.topic().node().here().site().known().role().isReplaced());
     }
 
     @Override
     public void print(AddSite.Invited result, Output out) {
         out.line("%s", TextForms.format(result.invitation()));
-        out.note("at the standby, run: culver site follow HOST:PORT --invitation FILE");
+        out.note(
+                result.forRescue()
+                        ? "this site is a former primary; at the primary, run: culver site rescue --from HOST:PORT --invitation FILE"
+                        : "at the standby, run: culver site follow HOST:PORT --invitation FILE");
     }
 }

@@ -9,8 +9,12 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import io.culver.node.site.standby.SiteErasure;
+import java.util.Optional;
 
-/** Fails with {@code NO_SUCH_ACCOUNT}. */
+/**
+ * Fails with {@code NO_SUCH_ACCOUNT}; {@code CANNOT} if it is not certain which account is meant.
+ */
 @Description(
         name = "site erase",
         right = Right.SYSTEM,
@@ -22,8 +26,18 @@ import io.culver.node.api.Right;
             "A standby keeps it for its history, also after 'account delete --now' at the primary."
         })
 public record EraseAccount(
-        @Argument(label = "NAME", text = "The name that the account had.") LoginName account)
+        @Argument(label = "NAME", text = "The name that the account had.") LoginName account,
+        @Argument(
+                        option = "--id",
+                        label = "ID",
+                        text = "The account's id, if several have had the name.")
+                Optional<String> id)
         implements Operation<SiteTopic, Operation.Done> {
+
+    @Override
+    public boolean deletesForGood() {
+        return true;
+    }
 
     @Override
     public Audit audit() {
@@ -32,7 +46,7 @@ public record EraseAccount(
 
     @Override
     public Operation.Done run(Call<SiteTopic> on) {
-        var _ = on.topic().standby().erase(account);
+        var _ = SiteTopic.calling(() -> new SiteErasure(on.topic().node()).erase(account, id));
         return new Operation.Done();
     }
 

@@ -20,14 +20,15 @@ import io.culver.node.site.standby.StandbyCommands;
         atStandby = true,
         text = {
             "Makes this standby the primary. After 'site demote' at the other site, nothing is lost.",
-            "With --force, the latest changes may be missing, and you must keep users and MTAs from the other site."
+            "With --force, the latest changes may be missing, and you must keep users and MTAs from the other site.",
+            "A rescue is then due. If the standby was paused, its administrators and receivers wait for 'site confirm'."
         })
 public record PromoteSite(
         @Argument(option = "--force", text = "Takes over without the primary.") boolean force,
         @Argument(
                         option = "--resync",
                         text =
-                                "With --force: makes mail programs load all mail anew, as no rescue will follow.")
+                                "With --force: makes mail programs load all mail anew, for when no rescue will follow.")
                 boolean resync)
         implements Operation<SiteTopic, SiteStatus> {
     public PromoteSite {

@@ -2,7 +2,6 @@ package io.culver.node.site;
 
 import io.culver.mailbox.owner.KeptPast;
 import io.culver.model.LoginName;
-import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -15,10 +14,10 @@ import io.culver.node.past.RestoreMailboxes;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.standby.StandbyNode;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Can be repeated, as {@link RestoreMailboxes} can. */
 @Description(
@@ -40,6 +39,9 @@ public record RestoreSite(
      * The progress, and the result.
      *
      * @param failure that of the latest account
+     * @param firstFailures at most 50, in the result
+     * @param acting the number of users who act for others, and so read all mail
+     * @param firstActing at most 50 of them, in the result
      */
     public record Progress(
             boolean done,
@@ -47,7 +49,10 @@ public record RestoreSite(
             long undeleted,
             long messages,
             long failed,
-            Optional<String> failure) {}
+            Optional<String> failure,
+            List<String> firstFailures,
+            long acting,
+            List<LoginName> firstActing) {}
 
     @Override
     public Audit audit() {
@@ -64,64 +69,7 @@ public record RestoreSite(
         StandbyNode node = on.topic().node();
         var _ = node.here().site().current().require("promote it first", SiteRole.PRIMARY);
         new KeptPast(Instant.MIN, node.now()).require(at);
-        var accounts = new AtomicLong();
-        var undeleted = new AtomicLong();
-        var messages = new AtomicLong();
-        var failed = new AtomicLong();
-        Consumer<Optional<String>> report =
-                it ->
-                        progress.accept(
-                                new Progress(
-                                        false,
-                                        accounts.get(),
-                                        undeleted.get(),
-                                        messages.get(),
-                                        failed.get(),
-                                        it));
-        BiConsumer<LoginName, Runnable> attempt =
-                (name, work) -> {
-                    Optional<String> failure = Optional.empty();
-                    try {
-                        work.run();
-                    } catch (MailException e) {
-                        failed.incrementAndGet();
-                        failure = Optional.of(name + ": " + e.getMessage());
-                    }
-                    report.accept(failure);
-                };
-        Runnable goesOn = () -> report.accept(Optional.empty());
-        on.directory()
-                .forEachDeletion(it -> {
-                    if (it.time().isAfter(at)) {
-                        attempt.accept(
-                                it.entry().login(),
-                                () -> {
-                                    on.accounts().deletion().undelete(it);
-                                    undeleted.incrementAndGet();
-                                });
-                    }
-                });
-        on.directory()
-                .forEach(it ->
-                        attempt.accept(
-                                it.login(),
-                                () -> {
-                                    messages.addAndGet(restore(on, it.login(), goesOn));
-                                    accounts.incrementAndGet();
-                                }));
-        return new Progress(
-                true,
-                accounts.get(),
-                undeleted.get(),
-                messages.get(),
-                failed.get(),
-                Optional.empty());
-    }
-
-    private long restore(Call<SiteTopic> on, LoginName name, Runnable onProgress) {
-        return new RestoreMailboxes(name, at, Optional.empty(), Optional.empty(), false)
-                .run(on.with(on.topic().others().past()), _ -> onProgress.run())
-                .messages();
+        return new RestoreWalk(on, at, progress).run();
     }
 
     @Override
@@ -132,6 +80,21 @@ public record RestoreSite(
                         .formatted(result.messages(), result.accounts(), result.undeleted());
         if (result.done()) {
             out.line("%s", text);
+            if (result.acting() > 0) {
+                out.line(
+                        "%d users act for others, and can read all mail: %s",
+                        result.acting(),
+                        result.firstActing().stream()
+                                .map(LoginName::value)
+                                .collect(Collectors.joining(" ")));
+            }
+            if (result.failed() > 0) {
+                out.failure(
+                        "%s accounts are not restored: %s"
+                                .formatted(
+                                        result.failed(),
+                                        String.join("; ", result.firstFailures())));
+            }
         } else {
             out.progress(text);
         }

@@ -31,6 +31,6 @@ public record ResumeSite() implements Operation<SiteTopic, Operation.Done> {
 
     @Override
     public void print(Operation.Done result, Output out) {
-        out.line("the standby follows again");
+        out.line("the standby is not paused; 'culver site status' shows whether it follows");
     }
 }

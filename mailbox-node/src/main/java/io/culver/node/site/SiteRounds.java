@@ -145,12 +145,11 @@ final class SiteRounds {
     }
 
     private void fence(Pass pass) {
-        if (node.here().site().known().serves() && pass.leads()) {
+        Site site = node.here().site().known();
+        boolean hasNews = site.term() > 0 || node.here().suspension().isOn();
+        if (site.serves() && pass.leads()) {
             new FormerSites(node).fence();
-        } else if (follows()
-                && trouble.isEmpty()
-                && node.here().site().known().term() > 0
-                && pass.leads()) {
+        } else if (follows() && trouble.isEmpty() && hasNews && pass.leads()) {
             new FormerSites(node).exchange();
         }
     }

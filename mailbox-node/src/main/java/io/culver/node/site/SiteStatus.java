@@ -2,6 +2,7 @@ package io.culver.node.site;
 
 import io.culver.node.api.Output;
 import io.culver.node.api.TextForms;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.SiteNetwork;
 import io.culver.node.site.link.SiteRole;
 import io.culver.node.site.standby.StandbyNode;
@@ -27,6 +28,8 @@ import java.util.Optional;
  * @param exceptions the first thousand; only a standby, or a site that was one, knows them
  * @param percentCompared present while the time waits for a comparison of everything
  * @param trouble why the latest pass has failed
+ * @param rescuesDue the former primaries that may have mail which this site lacks
+ * @param suspended whether shipped rights wait for {@code site confirm}
  */
 public record SiteStatus(
         SiteRole role,
@@ -39,15 +42,41 @@ public record SiteStatus(
         List<Excepted> exceptions,
         Optional<Integer> percentCompared,
         Optional<String> trouble,
-        Optional<Promoted> promoted) {
+        Optional<Promoted> promoted,
+        List<DueRescue> rescuesDue,
+        boolean suspended) {
     private static final int NAMED = 1_000;
     private static final int ALARM_SECONDS = 300;
 
     /** An account or a record with a time of its own, or without any. */
     public record Excepted(String name, String reason, Optional<Instant> complete) {}
 
-    /** The latest promotion, with the time of completeness then. */
-    public record Promoted(Instant time, boolean forced, Optional<Instant> complete) {}
+    /**
+     * The latest promotion, with the time of completeness then, and the number of its exceptions.
+     */
+    public record Promoted(Instant time, boolean forced, Optional<Instant> complete, long leftOut) {
+        private String outcome() {
+            if (!forced) {
+                return "; nothing was lost";
+            }
+            String exceptions =
+                    complete.isPresent() && leftOut > 0
+                            ? ", except in " + leftOut + " accounts or records"
+                            : "";
+            return " by force; it had " + what(complete) + exceptions;
+        }
+    }
+
+    /**
+     * A former primary.
+     *
+     * @param address where it is called; absent if the rescue needs its invitation
+     */
+    public record DueRescue(String id, Instant replaced, Optional<String> address) {
+        static DueRescue of(FormerPrimary it) {
+            return new DueRescue(it.id(), it.replaced(), it.link().map(SiteNetwork.Link::address));
+        }
+    }
 
     /** Reads the exceptions after the time, so that none is missing. */
     static SiteStatus of(SiteTopic topic) {
@@ -66,6 +95,7 @@ public record SiteStatus(
         Optional<Instant> complete =
                 own.flatMap(Completeness::time)
                         .or(() -> report.flatMap(SiteRows.StandbyReport::complete));
+        long lacked = site.wasForced() ? node.rows().allLeftOut().count() : 0;
         return new SiteStatus(
                 site.role(),
                 site.term(),
@@ -83,7 +113,10 @@ public record SiteStatus(
                 own.filter(_ -> site.role() == SiteRole.STANDBY)
                         .flatMap(it -> topic.trouble().or(it::trouble)),
                 site.promotion()
-                        .map(it -> new Promoted(it.time(), site.wasForced(), it.complete())));
+                        .map(it ->
+                                new Promoted(it.time(), site.wasForced(), it.complete(), lacked)),
+                node.here().formers().due().stream().map(DueRescue::of).toList(),
+                node.here().suspension().isOn());
     }
 
     /** Whether the standby would raise no alarm. */
@@ -94,13 +127,7 @@ public record SiteStatus(
     void print(Output out) {
         out.line("role: %s", TextForms.format(role));
         out.line("term: %d", term);
-        promoted.ifPresent(it ->
-                out.line(
-                        "promoted at %s%s",
-                        seconds(it.time),
-                        it.forced
-                                ? " by force; it had " + what(it.complete)
-                                : "; nothing was lost"));
+        promoted.ifPresent(it -> out.line("promoted at %s%s", seconds(it.time), it.outcome()));
         primary.ifPresent(it -> out.line("primary: %s", it));
         if (primary.isEmpty()) {
             out.line("standby: %s", standby.orElse("none"));
@@ -127,6 +154,23 @@ public record SiteStatus(
         percentCompared.ifPresent(
                 it -> out.line("comparing everything with the primary: %d %%", it));
         trouble.ifPresent(it -> out.line("the latest pass has failed: %s", it));
+        printDuties(out);
+    }
+
+    private void printDuties(Output out) {
+        for (DueRescue it : rescuesDue) {
+            out.line(
+                    "a rescue is due from site %s (%s), replaced at %s",
+                    it.id, it.address.orElse("no address"), seconds(it.replaced));
+        }
+        if (!rescuesDue.isEmpty()) {
+            out.line(
+                    "mail for unknown names waits until 'culver site rescue' or 'culver site give-up' at the primary");
+        }
+        if (suspended) {
+            out.line(
+                    "suspended until 'culver site confirm': administrators, receivers, scripts for all users, acting for others");
+        }
     }
 
     private static String what(Optional<Instant> complete) {

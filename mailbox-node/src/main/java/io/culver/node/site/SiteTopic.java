@@ -11,7 +11,10 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.login.SessionEndReason;
 import io.culver.model.login.SessionFilter;
+import io.culver.node.access.AccessTopic;
+import io.culver.node.api.Caller;
 import io.culver.node.api.Commands;
+import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
@@ -32,10 +35,13 @@ import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.store.Site;
 import io.culver.node.site.store.SiteRecords;
 import io.culver.node.site.store.SiteStore;
+import io.culver.node.site.store.StoredSuspension;
 import io.culver.node.task.TaskTopic;
 import io.culver.node.transfer.TransferTopic;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,6 +64,7 @@ public final class SiteTopic implements Topic {
                             PromoteSite.class,
                             RescueSite.class,
                             GiveUpRescue.class,
+                            ConfirmSite.class,
                             ReinitAccounts.class,
                             RestoreSite.class,
                             EraseAccount.class),
@@ -65,7 +72,11 @@ public final class SiteTopic implements Topic {
 
     /** What the commands need of other topics. */
     public record Neighbours(
-            EventTopic events, TaskTopic tasks, TransferTopic transfers, PastTopic past) {}
+            AccessTopic access,
+            EventTopic events,
+            TaskTopic tasks,
+            TransferTopic transfers,
+            PastTopic past) {}
 
     private final MailboxService core;
     private final StandbyNode node;
@@ -74,6 +85,7 @@ public final class SiteTopic implements Topic {
     private final PrimaryCommands primary;
     private final SiteRounds rounds;
     private final ReinitWalk reinit;
+    private final RestoreJobs restoreJobs;
 
     public SiteTopic(MailboxService core, SiteStore here, SiteConfig config, Neighbours others) {
         this.others = others;
@@ -102,16 +114,31 @@ public final class SiteTopic implements Topic {
                         "");
         rounds = new SiteRounds(node, others.transfers().all());
         reinit = new ReinitWalk(node, others.transfers().all());
+        restoreJobs =
+                RestoreJobs.offer(
+                        others.transfers().all(),
+                        core.accounts().accounts().deletion(),
+                        core.accounts().actingUsers(),
+                        others.past());
+        restrict(here);
+        here.site().onNewRole(this::enter);
+    }
+
+    private void restrict(SiteStore here) {
         core.copy().holdWhile(() -> !here.site().known().serves());
-        here.site()
-                .onNewRole(site -> {
-                    core.mail().owners().evictAll();
-                    if (!site.serves()) {
-                        core.watches()
-                                .sessions()
-                                .end(new SessionFilter.All(), SessionEndReason.OPERATOR);
-                    }
-                });
+        core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
+        StoredSuspension suspension = here.suspension();
+        others.access().administrators().suspendBy(suspension);
+        others.events().receiverOwners().suspendBy(suspension);
+        core.accounts().authenticator().suspendActingWhile(suspension::isOn);
+        core.mail().globalScripts().suspendWhile(suspension::isOn);
+    }
+
+    private void enter(Site site) {
+        core.mail().owners().evictAll();
+        if (!site.serves()) {
+            core.watches().sessions().end(new SessionFilter.All(), SessionEndReason.OPERATOR);
+        }
     }
 
     static SiteParts partsOf(MailboxService core) {
@@ -132,11 +159,22 @@ public final class SiteTopic implements Topic {
                 core.secrets());
     }
 
-    /** Refuses an operation that only a primary runs. */
-    public void check(OperationType type) {
+    /**
+     * Refuses an operation that only a primary runs, or that could destroy the last copy of the
+     * past.
+     */
+    public void check(Operation<?, ?> operation, Caller caller) {
+        OperationType type = OperationType.of(operation);
         Site site = node.here().site().known();
         if (!site.serves() && !type.description().reads() && !type.description().atStandby()) {
             var _ = site.require("run '" + type.name() + "' at the primary");
+        }
+        Optional<Instant> end = site.longHistoryEnd(node.now());
+        if (operation.deletesForGood() && !caller.isOperator() && end.isPresent()) {
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "This site was promoted: until %s, only a command on its machines deletes for good"
+                            .formatted(end.get().truncatedTo(ChronoUnit.SECONDS)));
         }
     }
 
@@ -163,6 +201,10 @@ public final class SiteTopic implements Topic {
 
     StandbyNode node() {
         return node;
+    }
+
+    RestoreJobs restoreJobs() {
+        return restoreJobs;
     }
 
     Neighbours others() {

@@ -194,6 +194,12 @@ public record ImportMail(
                 false);
     }
 
+    /** It replaces the log of an account whose mail is all expunged. */
+    @Override
+    public boolean deletesForGood() {
+        return keepUids;
+    }
+
     @Override
     public Audit audit() {
         return Audit.of("import-mail").withAccount(account);

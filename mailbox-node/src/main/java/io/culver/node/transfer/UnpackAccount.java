@@ -46,6 +46,11 @@ public record UnpackAccount(
     public record WasAbsent() {}
 
     @Override
+    public boolean deletesForGood() {
+        return replace;
+    }
+
+    @Override
     public Audit audit() {
         return Audit.of("unpack-account");
     }

@@ -314,7 +314,8 @@ class StandbyRulesTest {
                                                                 it.demotion(),
                                                                 it.time(),
                                                                 it.release() + 1,
-                                                                it.keyProbe()),
+                                                                it.keyProbe(),
+                                                                false),
                                                         passes,
                                                         pending,
                                                         true)

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +44,8 @@ public final class StoredGlobalScripts {
     private final RandomGenerator random;
     private final AtomicReference<Optional<Read>> last = new AtomicReference<>(Optional.empty());
 
+    private volatile BooleanSupplier isSuspended = () -> false;
+
     private record Read(GlobalScripts scripts, Instant at) {}
 
     public StoredGlobalScripts(IndexManifests rows, Clock clock, RandomGenerator random) {
@@ -51,11 +54,23 @@ public final class StoredGlobalScripts {
         this.random = random;
     }
 
+    /** Sets when deliveries run neither script. */
+    public void suspendWhile(BooleanSupplier condition) {
+        isSuspended = condition;
+    }
+
     /**
      * The scripts as they were at most {@link #KEPT} ago. While they cannot be read, the last known
      * ones apply, so that one row does not hold up the mail of all accounts.
      */
     GlobalScripts recent() {
+        GlobalScripts scripts = lastRead();
+        return scripts.equals(GlobalScripts.NONE) || isSuspended.getAsBoolean()
+                ? GlobalScripts.NONE
+                : scripts;
+    }
+
+    private GlobalScripts lastRead() {
         Optional<Read> known = last.get();
         Instant now = clock.instant();
         if (known.isPresent()

@@ -33,6 +33,8 @@ final class SampleArguments {
                     List.of("text"),
                     "import",
                     List.of("file"),
+                    "site give-up",
+                    List.of("id"),
                     "site reinit",
                     List.of("keep"),
                     "message list",

@@ -33,7 +33,7 @@ class ModelledOperationsTest {
                     "needs an account that follows another server: KeepUidsTest",
                     "account open, account uidls",
                     "needs the history of a standby: StandbyTest",
-                    "site erase, site restore, site give-up",
+                    "site erase, site restore, site give-up, site confirm",
                     "changes no mail, number or right",
                     "dialogue start, dialogue stop, event confirm, export, file clear, file delete, receiver remove, receiver renew, receiver test, account person, domain brand, search verify",
                     "runs at the beginning or the end of each seed",

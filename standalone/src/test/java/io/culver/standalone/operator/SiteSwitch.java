@@ -37,6 +37,7 @@ record SiteSwitch(Desk desk, Site site) {
                             _ -> {})); // with a client's message, which the standby lacks
             if (isForced) {
                 standby.must("site promote --force");
+                standby.must("site confirm");
                 standby.must("site rescue");
             } else {
                 desk.any(site.all(false))

@@ -410,7 +410,7 @@ class StandbyTest {
         rehearsal.must("site promote --force");
         assertEquals(Map.of("1", "one"), words(rehearsal, ADA));
         rehearsal.must("cluster adopt");
-        assertRefused(rehearsal, "site rescue", "knows no other");
+        assertRefused(rehearsal, "site rescue", "has no link");
         append(first, ADA, "two");
         first.awaitStandby();
     }

@@ -16,6 +16,7 @@ import io.culver.node.cluster.ShowCluster;
 import io.culver.node.event.ListReceivers;
 import io.culver.node.event.ShowReceiver;
 import io.culver.node.listing.ListAccounts;
+import io.culver.node.site.SiteStatus;
 import io.culver.node.task.ListTasks;
 import io.culver.node.task.TaskState;
 import io.grpc.StatusRuntimeException;
@@ -103,13 +104,22 @@ public final class AttentionPage {
         if (!ClusterPage.isWell(cluster)) {
             add(true, "/cluster", "attention.cluster");
         }
-        if (ClusterPage.site(visit).filter(it -> !it.isFollowed()).isPresent()) {
-            add(true, "/cluster", "attention.standby");
-        }
+        ClusterPage.status(visit).ifPresent(this::site);
         cluster.lastBackup()
                 .ifPresentOrElse(
                         it -> add(!isWithin(BACKUP, it), "/cluster", "attention.backup", it),
                         () -> add(true, "/cluster", "attention.no-backup"));
+    }
+
+    private void site(SiteStatus site) {
+        if (site.standby().isPresent() && !site.isFollowed()) {
+            add(true, "/cluster", "attention.standby");
+        }
+        site.rescuesDue()
+                .forEach(it -> add(true, "/cluster", "attention.rescue", it.id(), it.replaced()));
+        if (site.suspended()) {
+            add(true, "/cluster", "attention.suspended");
+        }
     }
 
     private void alarms() {

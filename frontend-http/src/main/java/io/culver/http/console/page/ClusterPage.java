@@ -28,8 +28,12 @@ final class ClusterPage {
      * an earlier version.
      */
     static Optional<SiteStatus> site(Visit visit) {
+        return status(visit).filter(it -> it.standby().isPresent());
+    }
+
+    static Optional<SiteStatus> status(Visit visit) {
         try {
-            return Optional.of(visit.run(new ShowSite())).filter(it -> it.standby().isPresent());
+            return Optional.of(visit.run(new ShowSite()));
         } catch (MailException | StatusRuntimeException _) {
             return Optional.empty();
         }

@@ -37,7 +37,9 @@ class ClusterPageTest {
                     List.of(),
                     Optional.empty(),
                     Optional.empty(),
-                    Optional.empty());
+                    Optional.empty(),
+                    List.of(),
+                    false);
 
     private static String textOf(ClusterState cluster) {
         var client = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);

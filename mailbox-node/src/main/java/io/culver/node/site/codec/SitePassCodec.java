@@ -37,6 +37,7 @@ public final class SitePassCodec {
                 .setTime(it.time().toEpochMilli())
                 .setRelease(it.release())
                 .setKeyProbe(OctetsCodec.encode(it.keyProbe()))
+                .setSuspends(it.suspends())
                 .build();
     }
 
@@ -108,7 +109,8 @@ public final class SitePassCodec {
                 Optional.of(it.getDemotion()).filter(text -> !text.isEmpty()),
                 Instant.ofEpochMilli(it.getTime()),
                 it.getRelease(),
-                OctetsCodec.decode(it.getKeyProbe()));
+                OctetsCodec.decode(it.getKeyProbe()),
+                it.getSuspends());
     }
 
     public static RecordKey decode(SiteKey it) {

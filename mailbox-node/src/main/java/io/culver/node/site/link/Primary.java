@@ -62,6 +62,7 @@ public interface Primary extends AutoCloseable {
      * @param release higher with each release of Culver
      * @param keyProbe an empty value, sealed with its key for credentials: a standby must be able
      *     to open it
+     * @param suspends whether it withholds the rights that a distrusted primary has shipped
      */
     record State(
             SiteRole role,
@@ -69,7 +70,8 @@ public interface Primary extends AutoCloseable {
             Optional<String> demotion,
             Instant time,
             int release,
-            Octets keyProbe) {}
+            Octets keyProbe,
+            boolean suspends) {}
 
     /**
      * A change that the standby must fetch.

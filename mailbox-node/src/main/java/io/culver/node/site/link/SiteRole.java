@@ -22,6 +22,10 @@ public enum SiteRole {
         return this == STANDBY || this == PAUSED;
     }
 
+    public boolean isReplaced() {
+        return isFenced() || this == HANDED_OVER;
+    }
+
     public boolean isFenced() {
         return this == FENCED || this == RESCUED;
     }

@@ -25,7 +25,7 @@ import java.util.Optional;
 public record PrimaryCommands(
         SiteStore here, SiteNetwork network, NodeEnvironment node, Pause pause) {
     /**
-     * A new invitation for the same name replaces the standby. That of a fenced site is for its
+     * A new invitation for the same name replaces the standby. That of a former primary is for its
      * rescue.
      */
     public Invitation add(String name) {
@@ -59,7 +59,7 @@ public record PrimaryCommands(
     }
 
     private static void requireRoom(Site site, String name) {
-        if (site.role().isFenced()) {
+        if (site.role().isReplaced()) {
             return;
         }
         Optional<Site.Standby> other =
@@ -74,16 +74,21 @@ public record PrimaryCommands(
     }
 
     /**
-     * Takes over the rescues that only the standby knows of, and ends that of the standby itself.
+     * Takes over the rescues that only the standby knows of. Version 0.4 did not record the end of
+     * a rescue, so that of this site's own promotion ends when the former primary turns out to
+     * follow.
      */
     void learnFromStandby(String standby, List<FormerPrimary> due) {
         String own = here.rows().portKey(network).fingerprint();
         int term = here.site().known().term();
         here.formers().merge(due.stream().filter(it -> it.isDue() && it.term() <= term).toList());
-        here.formers().due().stream()
-                .map(FormerPrimary::site)
-                .filter(it -> it.equals(standby) || it.equals(own))
-                .forEach(it -> here.formers().end(it, FormerPrimary.Standing.RESCUED));
+        Optional<Instant> promoted = here.site().known().promotion().map(Site.Promotion::time);
+        for (FormerPrimary it : here.formers().due()) {
+            if (it.site().equals(own)
+                    || (it.site().equals(standby) && promoted.equals(Optional.of(it.replaced())))) {
+                here.formers().end(it.site(), FormerPrimary.Standing.RESCUED);
+            }
+        }
     }
 
     public void remove(String name) {

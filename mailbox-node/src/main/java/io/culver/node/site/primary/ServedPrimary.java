@@ -128,7 +128,7 @@ public record ServedPrimary(
 
     /** A replaced site refuses a forced promotion while its successor calls. */
     private Site called(Site site) {
-        if (site.role().isFenced() || site.role() == SiteRole.HANDED_OVER) {
+        if (site.role().isReplaced()) {
             here().rows().setLastCall(clock.instant());
         }
         return site;
@@ -189,7 +189,8 @@ public record ServedPrimary(
                 site.demotion(),
                 clock.instant(),
                 Release.latest().number(),
-                here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]));
+                here().rows().secrets().keys().seal(Octets.EMPTY, new byte[0]),
+                here().suspension().isOn());
     }
 
     @Override

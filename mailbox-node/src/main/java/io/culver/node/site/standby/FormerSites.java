@@ -150,9 +150,8 @@ public record FormerSites(StandbyNode node) {
                         .with(link)
                         .with(FormerPrimary.Standing.DUE, node.now());
         List<FormerPrimary> changed = new ArrayList<>(List.of(found));
-        // The record with the link takes its place, unless that one is of an earlier loss.
-        unnamed.filter(it -> it.term() <= found.term() || !state.role().isFenced())
-                .ifPresent(it -> changed.add(it.with(FormerPrimary.Standing.RESCUED, node.now())));
+        // The record with the link takes its place.
+        unnamed.ifPresent(it -> changed.add(it.with(FormerPrimary.Standing.RESCUED, node.now())));
         known().merge(changed);
         return found;
     }
@@ -190,8 +189,9 @@ public record FormerSites(StandbyNode node) {
         return chosen;
     }
 
-    /** At a standby: makes both sites know of the same rescues. */
+    /** At a standby: makes both sites know of the same rescues, and of the same suspension. */
     public void exchange() {
+        node.here().suspension().follow(node.primary().steer(Primary.Action.STATE, "").suspends());
         Instant complete = node.rows().completeness().time().orElse(Instant.MIN);
         learn(
                 node.primary().formerPrimaries(Optional.of(node.fingerprint()), known().due()),

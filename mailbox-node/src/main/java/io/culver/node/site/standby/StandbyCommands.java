@@ -1,13 +1,11 @@
 package io.culver.node.site.standby;
 
 import io.culver.accounts.store.AccountDirectory;
-import io.culver.accounts.store.Deletion;
 import io.culver.accounts.store.DirectoryEntry;
-import io.culver.mailbox.peer.StandbyWork;
-import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.Release;
 import io.culver.node.event.feed.LostEvents;
 import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
@@ -23,7 +21,6 @@ import io.culver.node.site.store.LeftOut;
 import io.culver.node.site.store.Site;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -48,11 +45,10 @@ public record StandbyCommands(StandbyNode node) {
         }
         node.requireFollowable(state);
         String own = node.fingerprint();
-        if (before.role().isFenced()
-                && formers.stream().anyMatch(it -> it.isDue() && it.site().equals(own))) {
+        if (formers.stream().anyMatch(it -> it.isDue() && it.site().equals(own))) {
             throw new MailException(
                     MailError.CANNOT,
-                    "That primary may lack mail of this site: first run 'culver site rescue' there");
+                    "That primary may lack mail of this site: first run 'culver site rescue' there, or give the rescue up");
         }
         if (node.core().secrets().keys().open(state.keyProbe(), new byte[0]).isEmpty()) {
             throw new MailException(
@@ -63,6 +59,9 @@ public record StandbyCommands(StandbyNode node) {
         node.here().names().beginRecording();
         node.here().formers().note();
         new FormerSites(node).learn(formers, Instant.MIN);
+        if (state.suspends()) {
+            node.here().suspension().begin();
+        }
         if (!node.rows().link().map(SiteNetwork.Link::token).equals(Optional.of(link.token()))
                 || !before.role().isStandby()) {
             forgetProgress(before.role().isStandby() && state.term() == before.term());
@@ -180,6 +179,7 @@ public record StandbyCommands(StandbyNode node) {
             node.pause(POLL);
         }
         var _ = primary.steer(Primary.Action.HAND_OVER, state.demotion().orElseThrow());
+        node.here().suspension().follow(state.suspends());
         new FormerSites(node).inherit(primary, node.rows().link().orElseThrow().fingerprint());
         var promotion =
                 new Site.Promotion(
@@ -223,6 +223,10 @@ public record StandbyCommands(StandbyNode node) {
         boolean isCopy = node.core().copy().since().isPresent();
         if (!before.role().isStandby() && !isCopy) {
             requireNoSuccessor();
+        }
+        if (before.role() == SiteRole.PAUSED) {
+            node.core().node().peers().require(Release.V0_5, "The promotion of a paused standby");
+            node.here().suspension().begin();
         }
         node.here().formers().note();
         if (isCopy || !before.role().isStandby()) {
@@ -306,42 +310,5 @@ public record StandbyCommands(StandbyNode node) {
                         "It is copied anew",
                         Optional.empty());
         var _ = node.rows().updateLeftOut(account.key(), _ -> Optional.of(discarded));
-    }
-
-    /**
-     * Deletes all that is left of the deleted accounts with this name, and returns their number.
-     */
-    public int erase(LoginName login) {
-        List<Deletion> found = new ArrayList<>();
-        node.here()
-                .plainAccounts()
-                .directory()
-                .forEachDeletion(it -> {
-                    if (login.spellings().contains(it.entry().login())
-                            && node.here().entry(it.entry().account()).isEmpty()) {
-                        found.add(it);
-                    }
-                });
-        if (found.isEmpty()) {
-            throw new MailException(
-                    MailError.NO_SUCH_ACCOUNT,
-                    "No deleted account has this name: first run 'culver account delete --now' at the primary");
-        }
-        StandbyWork.REMOVING.run(() -> found.forEach(this::erase));
-        return found.size();
-    }
-
-    /** Sweeping completes it after a failure. */
-    private void erase(Deletion deletion) {
-        AccountId account = deletion.entry().account();
-        node.here()
-                .plainAccounts()
-                .directory()
-                .putDeletion(new Deletion(deletion.entry(), Instant.EPOCH));
-        if (node.store().accountLog().head(account).isPresent()) {
-            node.owners().statuses().close(account);
-        }
-        node.owners().retention().removeContents(account);
-        node.core().removal().remove(deletion, () -> {});
     }
 }

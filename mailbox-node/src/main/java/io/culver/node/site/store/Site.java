@@ -2,6 +2,7 @@ package io.culver.node.site.store;
 
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteRole;
 import java.time.Instant;
 import java.util.List;
@@ -71,6 +72,13 @@ public record Site(
 
     public boolean serves() {
         return role == SiteRole.PRIMARY;
+    }
+
+    /** Until when a primary keeps the history that it had as a standby; absent if it does not. */
+    public Optional<Instant> longHistoryEnd(Instant now) {
+        return promotion
+                .map(it -> it.time.plus(SiteLimits.HISTORY_AFTER_PROMOTION))
+                .filter(now::isBefore);
     }
 
     public boolean wasForced() {

@@ -19,6 +19,16 @@ public final class SiteSections {
                     Bound.readByName("5"),
                     Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
 
+    static final Section SUSPENSION =
+            new Section(
+                    "site-suspension",
+                    "`suspension`; a digest",
+                    "that shipped rights are suspended; secrets that were made since",
+                    new Bound(
+                            "the tokens and keys made during a suspension",
+                            "those of the last one"),
+                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+
     static final Section PASSES =
             new Section(
                     "site-passes",
@@ -62,7 +72,7 @@ public final class SiteSections {
                     Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass")));
 
     public static final List<Section> ALL =
-            List.of(SITE, PASSES, LEFT_OUT, USED, RESCUED, CHANGED_KEYS);
+            List.of(SITE, SUSPENSION, PASSES, LEFT_OUT, USED, RESCUED, CHANGED_KEYS);
 
     private SiteSections() {}
 }

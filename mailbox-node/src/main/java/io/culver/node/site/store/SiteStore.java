@@ -23,6 +23,7 @@ public final class SiteStore {
     private final SiteRows rows;
     private final KnownSite site;
     private final FormerPrimaries formers;
+    private final StoredSuspension suspension;
     private final ChangeList changes;
     private final SkippedNumbers numbers;
     private final Store guarded;
@@ -46,6 +47,7 @@ public final class SiteStore {
                 node.peers().equals(Peers.NONE)
                         && plain.layout().get().kind() != StoreLayout.Kind.CASSANDRA;
         site = new KnownSite(rows.sites(), plain.positions(), node.clock(), isOnlyNode);
+        suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
         numbers =
@@ -119,6 +121,10 @@ public final class SiteStore {
 
     public SiteRows rows() {
         return rows;
+    }
+
+    public StoredSuspension suspension() {
+        return suspension;
     }
 
     public FormerPrimaries formers() {
