@@ -2,7 +2,9 @@ package io.culver.node.site;
 
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.AccountDeletion;
+import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.limits.LifeLimits;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.CallOrigin;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -82,10 +84,23 @@ record RestoreJobs(AllAccounts all, AccountJob undelete, AccountJob restore) {
                                     .messages(),
                             acts));
         } catch (MailException failure) {
-            // An account that was added later had no mailbox, and has lost nothing.
-            if (failure.error() != MailError.NO_SUCH_MAILBOX) {
+            if (!wasAddedAfter(at, past.owners(), account)) {
                 throw failure;
             }
+        }
+    }
+
+    private static boolean wasAddedAfter(Instant at, AccountOwners owners, AccountId account) {
+        owners.owner(account).kept().require(at);
+        try {
+            return owners.owner(account).at(at).mailboxes().isEmpty();
+        } catch (MailException failure) {
+            // A standby's copy of a new account begins after its first entry.
+            return failure.error() == MailError.CANNOT
+                    && owners.shipped(account)
+                            .oldest()
+                            .nextEmail()
+                            .equals(AccountState.EMPTY.nextEmail());
         }
     }
 }

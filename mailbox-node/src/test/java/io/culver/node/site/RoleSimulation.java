@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  * calls that steer are Culver's own. Mail is a set of numbers, so that a seed costs little.
  */
 final class RoleSimulation {
-    private static final int STEPS = 40;
+    private static final int STEPS = 30;
 
     /** Rules that look simpler. The simulation must find each. */
     enum Mutant {

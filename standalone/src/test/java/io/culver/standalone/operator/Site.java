@@ -105,7 +105,7 @@ final class Site implements AutoCloseable {
     String invite() throws IOException {
         return "site follow 127.0.0.1:%s --invitation=%s"
                 .formatted(
-                        sitePort,
+                        server.site().orElseThrow().getPort(),
                         Files.writeString(
                                 Files.createTempFile(data.getParent(), "invitation", ""),
                                 must("site add other")));
@@ -155,6 +155,10 @@ final class Site implements AutoCloseable {
         copy(data.resolve("store"), to);
         server = start();
         return to;
+    }
+
+    CulverServer server() {
+        return server;
     }
 
     MeterRegistry meters() {

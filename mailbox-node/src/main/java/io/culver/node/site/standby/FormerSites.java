@@ -174,11 +174,8 @@ public record FormerSites(StandbyNode node) {
         var _ = requirePrimary();
         List<FormerPrimary> chosen =
                 known().all().stream()
-                        .filter(it ->
-                                id.isEmpty()
-                                        ? it.isDue()
-                                        : id.get().equals(it.id())
-                                                && it.standing() != FormerPrimary.Standing.RESCUED)
+                        .filter(it -> it.standing() != FormerPrimary.Standing.RESCUED)
+                        .filter(it -> id.map(it.id()::equals).orElse(it.isDue()))
                         .toList();
         if (chosen.isEmpty() && id.isPresent()) {
             throw new MailException(
@@ -205,17 +202,16 @@ public record FormerSites(StandbyNode node) {
      */
     void learn(List<FormerPrimary> others, Instant complete) {
         String own = node.fingerprint();
-        known().merge(
-                        others.stream()
-                                .filter(it ->
-                                        it.standing() != FormerPrimary.Standing.RESCUED
-                                                || it.since().isBefore(complete))
-                                .map(it ->
-                                        it.site().equals(own)
-                                                ? it.with(
-                                                        FormerPrimary.Standing.RESCUED, node.now())
-                                                : it)
-                                .toList());
+        List<FormerPrimary> believed = new ArrayList<>();
+        for (FormerPrimary it : others) {
+            if (it.standing() != FormerPrimary.Standing.RESCUED || it.since().isBefore(complete)) {
+                believed.add(
+                        it.site().equals(own)
+                                ? it.with(FormerPrimary.Standing.RESCUED, node.now())
+                                : it);
+            }
+        }
+        known().merge(believed);
     }
 
     /**
