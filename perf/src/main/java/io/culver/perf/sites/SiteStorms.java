@@ -171,19 +171,7 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
                 first.link().setRoundTrip(Duration.ofMillis(100));
                 Eventually.eventually(() -> first.run(new ShowSite()).role().isFenced());
                 for (RunningSite victim : List.of(second, first)) {
-                    step(
-                            true,
-                            victim,
-                            () ->
-                                    require(
-                                            second.run(
-                                                                    new RescueSite(
-                                                                            false,
-                                                                            Optional.empty(),
-                                                                            Optional.empty()))
-                                                            .failed()
-                                                    == 0,
-                                            "accounts are not rescued"));
+                    step(true, victim, () -> rescue(second));
                 }
                 pair(second, first, true);
                 second.awaitComplete();
@@ -235,5 +223,10 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
         if (!holds) {
             throw new IllegalStateException(violation);
         }
+    }
+
+    private static void rescue(RunningSite site) {
+        var all = new RescueSite(false, Optional.empty(), Optional.empty());
+        require(site.run(all).failed() == 0, "accounts are not rescued");
     }
 }

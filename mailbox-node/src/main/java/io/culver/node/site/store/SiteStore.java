@@ -6,6 +6,7 @@ import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
+import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.store.Store;
@@ -15,6 +16,7 @@ import io.culver.storage.StoreLayout;
 import io.culver.storage.catalogue.Catalogue;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** A store with the role of its site. */
 public final class SiteStore {
@@ -50,15 +52,9 @@ public final class SiteStore {
         suspension = new StoredSuspension(accounts.registry(), site, node.random());
         formers = new FormerPrimaries(rows, site, node.clock());
         changes = new ChangeList(plain.positions(), accounts.registry(), node.random());
-        numbers =
-                new SkippedNumbers(
-                        plain,
-                        site,
-                        rows,
-                        () ->
-                                Renewals.owners(
-                                        plain, node.threads().calls(), node.clock(), node.random()),
-                        node.clock());
+        Supplier<AccountOwners> owners =
+                () -> Renewals.owners(plain, node.threads().calls(), node.clock(), node.random());
+        numbers = new SkippedNumbers(plain, site, rows, owners, node.clock());
         names =
                 new LoginsByAccountId(
                         accounts.registry(),
