@@ -322,7 +322,7 @@ class LostSiteTest {
         assertDenied(operation("account retention", ada + ",'period':'0d','now':true"), root);
         assertDenied(operation("site erase", ada), root);
         assertDenied(
-                operation("account unpack", "'replace':true,'file':'" + "0".repeat(32) + "'"),
+                operation("account unpack", "'replace':true,'file':'" + "0".repeat(64) + "'"),
                 root);
         assertDenied(
                 operation(
