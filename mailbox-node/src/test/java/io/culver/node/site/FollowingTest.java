@@ -22,13 +22,22 @@ import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.Assignment;
 import io.culver.node.site.standby.Fetchers;
+import io.culver.node.site.standby.NodeFetchers;
 import io.culver.node.site.standby.ReinitWalk;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.LeftOut;
 import io.culver.node.site.store.SiteRows;
+import io.culver.node.walk.NodeJobs;
 import io.culver.node.walk.WalkTopic;
+import io.culver.proto.routing.Nodes;
 import io.culver.testkit.Eventually;
 import io.culver.testkit.ManualClock;
+import io.grpc.ManagedChannel;
+import io.grpc.Server;
+import io.grpc.inprocess.InProcessChannelBuilder;
+import io.grpc.inprocess.InProcessServerBuilder;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -181,6 +190,39 @@ class FollowingTest {
         assertEquals(Collections.nCopies(50, 2), List.copyOf(shares.values()));
         assertEquals(before, complete());
         standby.pass();
+        all.forEach(this::assertSame);
+    }
+
+    /** A node of version 0.4 does not have the job. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anotherNodeFetchesItsAccountIfItCan(boolean hasJob) throws IOException {
+        List<AccountId> all = pair(2);
+        all.forEach(it -> primary.deliver(it, "second"));
+        standby.elsewhere.add(BOB);
+        WalkTopic other = WalkTopic.of(standby.core, Optional.empty());
+        if (hasJob) {
+            var _ = new NodeFetchers(standby.node, other.accounts().jobs());
+        }
+        String name = InProcessServerBuilder.generateName();
+        var service = standby.core.serving(other.nodeServices().getFirst().bindService());
+        Server server = InProcessServerBuilder.forName(name).addService(service).build().start();
+        ManagedChannel channel = InProcessChannelBuilder.forName(name).build();
+        try {
+            NodeJobs jobs =
+                    WalkTopic.of(standby.core, Optional.of(Nodes.one(channel))).accounts().jobs();
+            new StandbyPass(standby.node, SimulatedSite.ALL, new NodeFetchers(standby.node, jobs))
+                    .run(_ -> {});
+        } finally {
+            channel.shutdownNow();
+            server.shutdownNow();
+        }
+        MeterRegistry meters = standby.core.node().meters();
+        assertEquals(
+                hasJob ? 1 : 0,
+                meters.counter("culver_account_jobs_total", "kind", "site-batch").count());
+        assertEquals(clock.instant(), complete());
+        assertEquals(List.of(), primary.here.changes().list(_ -> true, 10));
         all.forEach(this::assertSame);
     }
 

@@ -75,6 +75,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -106,6 +107,9 @@ final class SimulatedSite implements AutoCloseable {
     volatile Hook onStore = Hook.NONE;
 
     volatile Hook onLink = Hook.NONE;
+
+    /** The accounts of its other nodes. */
+    final Set<AccountId> elsewhere = ConcurrentHashMap.newKeySet();
 
     /** What happens while a command waits. */
     Pause meanwhile = _ -> {};
@@ -344,10 +348,10 @@ final class SimulatedSite implements AutoCloseable {
         }
     }
 
-    private static final class Cluster implements Peers {
+    private final class Cluster implements Peers {
         @Override
         public boolean belongsElsewhere(AccountId account) {
-            return false;
+            return elsewhere.contains(account);
         }
 
         @Override

@@ -24,6 +24,10 @@ import java.util.TreeMap;
 record FollowingRate(Sites sites, int accounts) {
     private static final Duration ROUND_TRIP = Duration.ofMillis(100);
 
+    /** Idle passes would slow the first copy down, and blur the counts. */
+    private static final Map<String, Object> FEW_PASSES =
+            Map.of("culver.mailbox.swept-accounts-per-second", 0, "culver.site.pause", "5s");
+
     /** The last one counts. */
     private static final int ROUNDS = 3;
 
@@ -60,7 +64,7 @@ record FollowingRate(Sites sites, int accounts) {
                 SiteProcess primary =
                         sites.start(sites.keyspace(ofPrimary.address()), Sites.NO_SWEEPING);
                 SiteProcess standby =
-                        sites.start(sites.keyspace(ofStandby.address()), Sites.NO_SWEEPING)) {
+                        sites.start(sites.keyspace(ofStandby.address()), FEW_PASSES)) {
             primary.addAccounts(names);
             standby.follow(primary);
             primary.awaitComplete();
@@ -71,6 +75,7 @@ record FollowingRate(Sites sites, int accounts) {
                 var _ = Mta.deliverSome(primary, names, accounts);
                 found = pass(new Counted(primary, ofPrimary), new Counted(standby, ofStandby));
             }
+            primary.awaitComplete();
             return found;
         }
     }
@@ -91,7 +96,7 @@ record FollowingRate(Sites sites, int accounts) {
         if (status.trouble().isPresent()) {
             throw new IllegalStateException("the pass has failed: " + status);
         }
-        primary.site.awaitComplete();
+
         double seconds = passSeconds(hereAfter.metrics) - passSeconds(here.metrics);
         return String.format(
                 Locale.ROOT,

@@ -75,7 +75,7 @@ record PrimaryCost(Sites sites, int accounts) {
             primary.addAccounts(names);
             change(Standby.NONE, Standby.FOLLOWING, primary, standby);
             var _ = Mta.deliverSome(primary, names, WARMING_ROUNDS * accounts);
-            primary.awaitComplete();
+            standby.awaitComplete();
             Standby last = Standby.FOLLOWING;
             for (Standby next : ORDER) {
                 change(last, next, primary, standby);
@@ -84,7 +84,7 @@ record PrimaryCost(Sites sites, int accounts) {
                 Duration stored = storeTime.get();
                 int count = Mta.deliverSome(primary, names, ROUNDS * accounts);
                 if (next == Standby.FOLLOWING) {
-                    primary.awaitComplete();
+                    standby.awaitComplete();
                 }
                 costs.merge(
                         next,
@@ -114,7 +114,7 @@ record PrimaryCost(Sites sites, int accounts) {
             standby.follow(primary);
         }
         var _ = standby.run(new ResumeSite());
-        primary.awaitComplete();
+        standby.awaitComplete();
         if (to == Standby.AWAY) {
             var _ = standby.run(new PauseSite());
         }
