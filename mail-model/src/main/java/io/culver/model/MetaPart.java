@@ -9,6 +9,8 @@ public enum MetaPart {
      * has the header's position in the message.
      */
     HEADER,
+    /** As {@link #HEADER}, but it may have only the {@code ListedFields}, so it needs no bucket. */
+    LISTED_FIELDS,
     PREVIEW,
     /** The envelope as FETCH sends it; if that is not stored, the envelope is returned instead. */
     ENVELOPE_TEXT,

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Envelopes. Sender and Reply-To are omitted if they equal From. */
-final class EnvelopeCodec {
+public final class EnvelopeCodec {
     private EnvelopeCodec() {}
 
-    static ModelProto.Envelope encode(Envelope envelope) {
+    public static ModelProto.Envelope encode(Envelope envelope) {
         var message =
                 ModelProto.Envelope.newBuilder()
                         .addAllFrom(addresses(envelope.from()))
@@ -34,7 +34,7 @@ final class EnvelopeCodec {
         return message.build();
     }
 
-    static Envelope decode(ModelProto.Envelope message) {
+    public static Envelope decode(ModelProto.Envelope message) {
         List<Address> from = decode(message.getFromList());
         return new Envelope(
                 text(message.hasDate(), message.getDate()),

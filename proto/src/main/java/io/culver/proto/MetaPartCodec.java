@@ -3,7 +3,6 @@ package io.culver.proto;
 import io.culver.model.MetaPart;
 import io.culver.proto.mailbox.v1.DescribeRequest;
 import io.culver.proto.model.v1.ModelProto.MessageMeta.Part;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -18,6 +17,11 @@ public final class MetaPartCodec {
                 case ENVELOPE -> request.addParts(Part.ENVELOPE);
                 case STRUCTURE -> request.addParts(Part.STRUCTURE);
                 case HEADER -> request.addParts(Part.HEADER);
+                case LISTED_FIELDS -> {
+                    if (!parts.contains(MetaPart.HEADER)) {
+                        request.addParts(Part.HEADER).setListedFieldsSuffice(true);
+                    }
+                }
                 case PREVIEW -> request.addParts(Part.PREVIEW);
                 case ENVELOPE_TEXT -> encodeText(parts, MetaPart.ENVELOPE, Part.ENVELOPE, request);
                 case STRUCTURE_TEXT ->
@@ -34,17 +38,19 @@ public final class MetaPartCodec {
     }
 
     public static Set<MetaPart> decode(DescribeRequest request) {
-        List<Part> texts = request.getTextsList();
+
         return request.getPartsList().stream()
-                .map(part -> decode(part, texts.contains(part)))
+                .map(part -> decode(part, request))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    private static MetaPart decode(Part part, boolean isText) {
+    private static MetaPart decode(Part part, DescribeRequest request) {
+        boolean isText = request.getTextsList().contains(part);
         return switch (part) {
             case ENVELOPE -> isText ? MetaPart.ENVELOPE_TEXT : MetaPart.ENVELOPE;
             case STRUCTURE -> isText ? MetaPart.STRUCTURE_TEXT : MetaPart.STRUCTURE;
-            case HEADER -> MetaPart.HEADER;
+            case HEADER ->
+                    request.getListedFieldsSuffice() ? MetaPart.LISTED_FIELDS : MetaPart.HEADER;
             case PREVIEW -> MetaPart.PREVIEW;
             case PART_UNSPECIFIED, UNRECOGNIZED -> throw Malformed.refusal("malformed part");
         };

@@ -1,11 +1,11 @@
 package io.culver.simulation;
 
 import io.culver.mailbox.codec.EntryCodec;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.Segment;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.model.EmailId;

@@ -178,7 +178,7 @@ final class EmailSet {
     /** A client may send a whole email back. RFC 8620 §5.3 */
     private void requireUnchanged(EmailId id, PatchObject patch, WrongProperties wrong) {
         ReadEmail email =
-                call.read(call.rows(List.of(ObjectIds.of(id))))
+                call.read(call.rows(List.of(ObjectIds.of(id))), /* needsWholeHeader= */ true)
                         .findAny()
                         .orElseThrow(SetError::notFound);
         ObjectNode before = Ijson.object();

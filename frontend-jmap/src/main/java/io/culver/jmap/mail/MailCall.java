@@ -73,11 +73,11 @@ public record MailCall(Given arguments, AccountEmails account, ApiRequest reques
         return rows;
     }
 
-    Stream<ReadEmail> read(List<EmailRow> rows) {
+    Stream<ReadEmail> read(List<EmailRow> rows, boolean needsWholeHeader) {
         return rows.stream()
                 .gather(Gatherers.windowFixed(EmailContents.BATCH))
                 .flatMap(some -> {
-                    var contents = new EmailContents(account, some);
+                    var contents = new EmailContents(account, some, needsWholeHeader);
                     return some.stream().map(it -> new ReadEmail(it, contents));
                 });
     }

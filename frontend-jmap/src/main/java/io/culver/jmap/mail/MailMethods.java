@@ -76,9 +76,9 @@ public final class MailMethods {
     private static JsonNode emails(MailCall call) {
         call.arguments().allow(MailCall.GET + " " + EmailProperties.ARGUMENTS);
         var properties = new EmailProperties(call.arguments(), true, call.room());
-        return call.got(
-                call.read(call.ids().map(call::rows).orElseGet(() -> rows(call, all(call, false))))
-                        .map(properties::of));
+        List<EmailRow> rows =
+                call.ids().map(call::rows).orElseGet(() -> rows(call, all(call, false)));
+        return call.got(call.read(rows, properties.needsWholeHeader()).map(properties::of));
     }
 
     /** RFC 8621 §5.1 */
@@ -96,7 +96,8 @@ public final class MailMethods {
         ids.removeAll(rows.stream().map(row -> ObjectIds.of(row.id())).collect(Collectors.toSet()));
         RequestRooms.Room room = call.room();
         Stream<ObjectNode> found =
-                call.read(rows).map(email -> room.keep(() -> snippets.of(email, room)));
+                call.read(rows, /* needsWholeHeader= */ false)
+                        .map(email -> room.keep(() -> snippets.of(email, room)));
         return call.response()
                 .<ObjectNode>set("list", Ijson.array(found))
                 .set("notFound", Ijson.texts(ids));

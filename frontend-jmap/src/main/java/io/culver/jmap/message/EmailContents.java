@@ -1,6 +1,7 @@
 package io.culver.jmap.message;
 
 import io.culver.imap.store.AccountEmails;
+import io.culver.mime.ListedFields;
 import io.culver.mime.TransferEncoding;
 import io.culver.model.BodyPart;
 import io.culver.model.ContentRange;
@@ -36,15 +37,23 @@ public final class EmailContents {
     /** What one further call reads. */
     private static final int WINDOW = 256 << 10;
 
-    private static final Set<MetaPart> PARTS =
-            Set.of(MetaPart.HEADER, MetaPart.STRUCTURE, MetaPart.PREVIEW);
-
     private final AccountEmails account;
+    private final Set<MetaPart> parts;
     private final Map<MailboxId, List<EmailRow>> emails;
     private final Map<EmailId, PartialMeta> metas = new HashMap<>();
     private final Map<EmailId, byte[]> beginnings = new HashMap<>();
 
+    /** For a caller that reads no header fields but the {@link ListedFields}. */
     public EmailContents(AccountEmails account, List<EmailRow> emails) {
+        this(account, emails, false);
+    }
+
+    public EmailContents(AccountEmails account, List<EmailRow> emails, boolean needsWholeHeader) {
+        parts =
+                Set.of(
+                        needsWholeHeader ? MetaPart.HEADER : MetaPart.LISTED_FIELDS,
+                        MetaPart.STRUCTURE,
+                        MetaPart.PREVIEW);
         this.account = account;
         this.emails =
                 emails.stream().collect(Collectors.groupingBy(it -> it.mailboxes().getFirst()));
@@ -54,7 +63,7 @@ public final class EmailContents {
         if (metas.isEmpty()) {
             emails.forEach((mailbox, some) ->
                     account.describe(
-                            mailbox, some.stream().map(EmailRow::id).toList(), PARTS, metas::put));
+                            mailbox, some.stream().map(EmailRow::id).toList(), parts, metas::put));
         }
         return Optional.ofNullable(metas.get(email.id()))
                 .orElseThrow(() ->

@@ -56,6 +56,12 @@ public final class EmailProperties {
                 .forEach(it -> wanted.put(it, property(it)));
     }
 
+    /** Whether they need header fields that old mail has only in a bucket. */
+    public boolean needsWholeHeader() {
+        return parts.needsWholeHeader()
+                || wanted.keySet().stream().anyMatch(HeaderProperties::needsWholeHeader);
+    }
+
     public ObjectNode of(ReadEmail email) {
         return room.keep(() -> {
             ObjectNode json = Ijson.object();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.culver.jmap.core.Ijson;
 import io.culver.jmap.core.RequestRooms;
+import io.culver.mime.ListedFields;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,5 +47,12 @@ final class HeaderProperties {
                                 .map(parser)
                                 .orElse(NullNode.instance)
                 : all -> Ijson.array(all.stream().filter(isNamed).map(parser));
+    }
+
+    /** Whether a valid property of an email or a part needs more than the {@link ListedFields}. */
+    static boolean needsWholeHeader(String property) {
+        return property.equals("headers")
+                || (property.startsWith("header:")
+                        && !ListedFields.includes(HeaderName.parse(property).field()));
     }
 }

@@ -34,6 +34,10 @@ final class PartProperties {
                 .forEach(it -> wanted.put(it, property(it)));
     }
 
+    boolean needsWholeHeader() {
+        return wanted.keySet().stream().anyMatch(HeaderProperties::needsWholeHeader);
+    }
+
     /** A multipart always has its {@code subParts}: a structure would be of no use without them. */
     JsonNode of(ReadEmail email, BodyPart part) {
         ObjectNode json =

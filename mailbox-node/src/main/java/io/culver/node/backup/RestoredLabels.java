@@ -6,6 +6,7 @@ import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.node.objects.access.ParcelRecords;
+import io.culver.node.objects.domain.Installation;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.Parcel.Stage;
 import java.security.SecureRandom;
@@ -27,9 +28,15 @@ public final class RestoredLabels {
 
     /** The other cluster may still run: this one changes no bucket before its operator says so. */
     public void markAsCopy() {
-        if (records.installation().isPresent()
-                && records.changeInstallation(it -> it.asCopy(true)).hasDeletedRows()) {
+        if (records.installation().isEmpty()) {
+            return;
+        }
+        Installation copy = records.changeInstallation(it -> it.asCopy(true));
+        if (copy.hasDeletedRows()) {
             store.parcels().needsBucket().set(true);
+        }
+        if (copy.hasSlimMetas()) {
+            store.messages().slimMetas().ifPresent(it -> it.mark().set(true));
         }
     }
 
@@ -61,7 +68,7 @@ public final class RestoredLabels {
                         it.value() >= nextEmail.value()
                                 && it.value() < nextEmail.value() + LifeLimits.NUMBERS)
                 .map(it ->
-                        it.stage() == Stage.ALONE && it.since().isAfter(recent)
+                        it.stage().isAlone() && it.since().isAfter(recent)
                                 ? it.at(Stage.DELETING, it.since())
                                 : it)
                 .withDeletingUntil(Instant.EPOCH);

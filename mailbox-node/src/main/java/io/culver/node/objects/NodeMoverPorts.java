@@ -11,6 +11,7 @@ import io.culver.model.EmailId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.ModSeq;
+import io.culver.model.Release;
 import io.culver.model.SearchCriteria;
 import io.culver.node.objects.move.ContentAges;
 import io.culver.node.objects.move.MoverPorts;
@@ -89,6 +90,11 @@ public record NodeMoverPorts(
                     "Rows stay while mailbox node %s has no bucket, or an earlier version"
                             .formatted(node.get()));
         }
+    }
+
+    @Override
+    public boolean maySlim() {
+        return peers.before(Release.V0_5).isEmpty();
     }
 
     @Override

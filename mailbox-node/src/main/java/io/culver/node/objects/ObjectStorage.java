@@ -68,7 +68,7 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
 
     @Override
     public Store store() {
-        return environment.store().withBlobs(readers.blobs());
+        return readers.store();
     }
 
     @Override
@@ -88,7 +88,7 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
      */
     public ObjectCommands start(
             MoverPorts ports, AccountDirectory directory, Rounds rounds, NodeJobs jobs) {
-        var mover = new Mover(environment, ports, readers.blobs());
+        var mover = new Mover(environment, ports, readers.store());
         var work = new MoveRounds(environment, mover, new Collector(environment, ports), directory);
         var checked = new CountDownLatch(1);
         background.add(
@@ -112,7 +112,7 @@ public final class ObjectStorage implements OutsideContents, AutoCloseable {
                 environment,
                 ports,
                 mover,
-                new Returner(environment, ports, readers.blobs()),
+                new Returner(environment, ports, readers.store()),
                 directory,
                 jobs);
     }

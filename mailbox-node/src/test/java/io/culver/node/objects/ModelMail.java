@@ -1,8 +1,9 @@
 package io.culver.node.objects;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.ContentBlob;
+import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.ingest.BlobReader;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.store.BlobStore;
@@ -26,8 +27,10 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -51,14 +54,19 @@ final class ModelMail implements MoverPorts {
     final Set<UUID> indexFiles = new HashSet<>();
     long nextEmail = 1;
     BooleanSupplier hasEarlierNodes = () -> false;
+    BooleanSupplier maySlim = () -> true;
 
-    record Message(Octets octets, Blob blob, Instant saved) {}
+    record Message(Octets octets, MessageMeta meta, Instant saved) {
+        Blob blob() {
+            return Blob.of(meta);
+        }
+    }
 
     /** Stores a message as an upload does. */
     EmailId add(Store store, byte[] body, Instant now) {
         var email = new EmailId(nextEmail++);
         byte[] header =
-                ("Subject: " + email.value() + " " + now + "\r\n\r\n")
+                ("Subject: " + email.value() + " " + now + "\r\nX-Rare: 1\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII);
         ByteBuffer octets = ByteBuffer.allocate(header.length + body.length).put(header).put(body);
         var size = new DataSize(octets.capacity());
@@ -72,7 +80,7 @@ final class ModelMail implements MoverPorts {
         content.write(octets.flip());
         MessageMeta meta = content.finish();
         store.messages().put(ACCOUNT, new NewContent(email, meta, content.whole()));
-        living.put(email, new Message(Octets.wrap(octets.array()), Blob.of(meta), now));
+        living.put(email, new Message(Octets.wrap(octets.array()), meta, now));
         return email;
     }
 
@@ -87,11 +95,18 @@ final class ModelMail implements MoverPorts {
         return Octets.wrap(octets.toByteArray());
     }
 
+    /** The meta of a message, with its header if the store can get that. */
+    static Optional<StoredMeta> meta(Store store, EmailId email) {
+        return Optional.ofNullable(
+                store.messages().get(ACCOUNT, List.of(email), StoredMeta.WHOLE).found().get(email));
+    }
+
     ModelMail copy() {
         var copy = new ModelMail();
         copy.living.putAll(living);
         copy.expunged.putAll(expunged);
         copy.nextEmail = nextEmail;
+        copy.maySlim = maySlim;
         copy.hasEarlierNodes = hasEarlierNodes;
         return copy;
     }
@@ -99,7 +114,7 @@ final class ModelMail implements MoverPorts {
     @Override
     public ContentAges contentAges(AccountId account) {
         var contentAges = new ContentAges(new EmailId(nextEmail), Lives.FIRST);
-        living.forEach((email, it) -> contentAges.add(email, it.blob.size(), it.saved, it.saved));
+        living.forEach((email, it) -> contentAges.add(email, it.meta.size(), it.saved, it.saved));
         return contentAges;
     }
 
@@ -111,6 +126,11 @@ final class ModelMail implements MoverPorts {
         if (hasEarlierNodes.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "an earlier version runs");
         }
+    }
+
+    @Override
+    public boolean maySlim() {
+        return maySlim.getAsBoolean();
     }
 
     @Override

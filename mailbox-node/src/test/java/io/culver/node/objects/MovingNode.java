@@ -85,7 +85,7 @@ abstract class MovingNode {
 
     /** Runs the rounds of some days, and returns how many messages were skipped. */
     long pass(int days) {
-        var mover = new Mover(node, mail, new ObjectReaders(node).blobs());
+        var mover = new Mover(node, mail, new ObjectReaders(node).store());
         var tally = new Tally(node.meters());
         for (int round = 0; round < 4 * days; round++) {
             clock.advance(DAY.dividedBy(4));
@@ -111,7 +111,10 @@ abstract class MovingNode {
     }
 
     void assertReadable() {
-        BlobStore blobs = new ObjectReaders(node).blobs();
+        Store readers = new ObjectReaders(node).store();
+        mail.living.forEach((email, it) ->
+                assertEquals(it.meta(), ModelMail.meta(readers, email).orElseThrow().decode()));
+        BlobStore blobs = readers.blobs();
         mail.living.forEach(
                 (email, it) -> assertEquals(it.octets(), ModelMail.read(blobs, email, it.blob())));
     }
@@ -119,7 +122,7 @@ abstract class MovingNode {
     MailError refusal(EmailId email, Blob blob) {
         return assertThrows(
                         MailException.class,
-                        () -> ModelMail.read(new ObjectReaders(node).blobs(), email, blob))
+                        () -> ModelMail.read(new ObjectReaders(node).store().blobs(), email, blob))
                 .error();
     }
 

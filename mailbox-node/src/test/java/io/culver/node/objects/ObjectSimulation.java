@@ -4,12 +4,14 @@ import static io.culver.node.objects.ModelMail.ACCOUNT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.codec.meta.ContentBlob;
+import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.contents.DeleteContents;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.owner.ContentDeleter;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.ParcelRows;
+import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.Store;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -104,6 +106,8 @@ final class ObjectSimulation {
         Instant begin = world.clock.instant();
         Instant upgraded = begin.plus(Duration.ofDays(random.nextInt(12)));
         world.mail.hasEarlierNodes = () -> world.clock.instant().isBefore(upgraded);
+        Instant slimming = upgraded.plus(Duration.ofDays(random.nextInt(2) * 15L));
+        world.mail.maySlim = () -> !world.clock.instant().isBefore(slimming);
         try {
             startAll();
             while (world.clock.instant().isBefore(begin.plus(STORM))) {
@@ -248,9 +252,13 @@ final class ObjectSimulation {
             try {
                 assertEquals(
                         message.octets(),
-                        ModelMail.read(node.readers.blobs(), email, message.blob()),
+                        ModelMail.read(node.readers.store().blobs(), email, message.blob()),
                         "wrong octets");
                 count(world.hasRows(message.blob()) ? "reads of rows" : "reads of parcels", 1);
+                Optional<StoredMeta> whole =
+                        ModelMail.meta(node.readers.store(), email).filter(it -> !it.isSlim());
+                whole.ifPresent(it -> assertEquals(message.meta(), it.decode(), "wrong meta"));
+                assertTrue(whole.isPresent() || !wasQuiet, "no whole meta");
             } catch (MailException e) {
                 assertTrue(
                         !mail.living.containsKey(email)
@@ -306,7 +314,7 @@ final class ObjectSimulation {
                                 it.threads(),
                                 it.meters()),
                         world.mail,
-                        node.readers.blobs());
+                        node.readers.store());
         int number = returner.begin();
         for (int pass = 0; pass < 5; pass++) {
             var tally = new Tally(it.meters());
@@ -382,7 +390,7 @@ final class ObjectSimulation {
                             Runnable::run,
                             new CompositeMeterRegistry());
             readers = new ObjectReaders(environment);
-            mover = new Mover(environment, world.mail, readers.blobs());
+            mover = new Mover(environment, world.mail, readers.store());
         }
 
         private <T> T remote(Class<T> port, T real) {
@@ -395,13 +403,19 @@ final class ObjectSimulation {
                                 if (name.equals("uncached")) {
                                     return proxy;
                                 }
-                                if (Set.of("name", "compresses", "needsBucket").contains(name)) {
+                                if (name.equals("slimMetas")) {
+                                    return ((MessageStore) real)
+                                            .slimMetas()
+                                            .map(it -> remote(SlimMetas.class, it));
+                                }
+                                if (Set.of("name", "compresses", "needsBucket", "mark")
+                                        .contains(name)) {
                                     Object result = method.invoke(real, arguments);
-                                    return name.equals("needsBucket")
-                                            ? remote(NeedsBucket.class, (NeedsBucket) result)
+                                    return result instanceof NeedsBucket mark
+                                            ? remote(NeedsBucket.class, mark)
                                             : result;
                                 }
-                                disturb(real, name.equals("deleteOctets"));
+                                disturb(real, Set.of("deleteOctets", "slim").contains(name));
                                 try {
                                     Object result = method.invoke(real, arguments);
                                     afterCall(name);
@@ -422,7 +436,7 @@ final class ObjectSimulation {
                                         .stream())
                         .forEach(it -> world.store.blobs().delete(ContentBlob.of(ACCOUNT, it), 1));
             }
-            if (Set.of("swap", "delete", "deleteOctets", "set", "put").contains(method)) {
+            if (Set.of("swap", "delete", "deleteOctets", "set", "put", "slim").contains(method)) {
                 world.check();
             }
         }

@@ -97,7 +97,12 @@ final class SimulatedWorld {
     void check() {
         Map<Long, Label> labels = new HashMap<>();
         mail.living.forEach((email, message) -> {
-            if (!hasRows(message.blob())) {
+            boolean isSlim = isSlim(email);
+            assertTrue(
+                    !isSlim || store.messages().slimMetas().orElseThrow().mark().isSet(),
+                    "0.4 would start");
+            assertTrue(!isSlim || mail.maySlim(), "slim beside 0.4");
+            if (isSlim || !hasRows(message.blob())) {
                 Optional<Location> location =
                         labels.computeIfAbsent(
                                         Label.partition(email), it -> records().label(ACCOUNT, it))
@@ -108,6 +113,10 @@ final class SimulatedWorld {
                 assertTrue(store.parcels().needsBucket().isSet(), "earlier versions would start");
             }
         });
+    }
+
+    private boolean isSlim(EmailId email) {
+        return ModelMail.meta(store, email).orElseThrow().isSlim();
     }
 
     /** What must hold after a quiet time. */
@@ -133,6 +142,7 @@ final class SimulatedWorld {
                 .values()
                 .forEach(
                         it -> assertTrue(chunk(store, it.blob(), 0).isEmpty(), "rows have stayed"));
+        assertTrue(mail.living.keySet().stream().allMatch(this::isSlim), "whole metas have stayed");
     }
 
     /** A backup: its labels are copied some time after the rest. */
@@ -151,7 +161,10 @@ final class SimulatedWorld {
                     .get(ACCOUNT, emails)
                     .found()
                     .forEach((email, meta) -> {
-                        copy.messages().put(ACCOUNT, email, meta.decode());
+                        copy.messages().put(ACCOUNT, email, meta.decodeListed());
+                        if (meta.isSlim()) {
+                            copy.messages().slimMetas().orElseThrow().slim(ACCOUNT, List.of(email));
+                        }
                         for (int i = 0; i < meta.blob().chunks(); i++) {
                             int index = i;
                             chunk(store, meta.blob(), i)

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.StoredCredential;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.contents.Upload;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
@@ -14,7 +15,6 @@ import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.NewLife;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ChunkFormat;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.receiver.StoredPositions;
 import io.culver.mailbox.store.LogPositions;

@@ -1,8 +1,8 @@
 package io.culver.mailbox.contents;
 
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.domain.AccountState;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.SweptReplies;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.ContentDeleter;

@@ -1,10 +1,10 @@
 package io.culver.mailbox.contents;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.ingest.Beginnings;
 import io.culver.mailbox.ingest.BlobReader;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.MetaPage;

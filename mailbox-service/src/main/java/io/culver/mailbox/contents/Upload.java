@@ -1,10 +1,10 @@
 package io.culver.mailbox.contents;
 
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ArrivingReplies;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentGroups;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;

@@ -50,6 +50,24 @@ public final class ChunkFormat {
         return seal(blob, chunk, PLAIN, stored);
     }
 
+    /** Whether an intact chunk is not compressed. */
+    public static boolean isPlain(Octets stored) {
+        return stored.shared()[0] == PLAIN;
+    }
+
+    /**
+     * The only chunk of a message, for a store that compresses it itself. A damaged one stays as it
+     * is.
+     */
+    public static Octets asPlain(BlobId blob, Octets stored) {
+        try {
+            byte[] plain = decode(blob, 0, stored);
+            return encodePlain(blob, 0, plain, plain.length);
+        } catch (MailException _) {
+            return stored;
+        }
+    }
+
     private static Octets seal(BlobId blob, int chunk, byte format, byte[] stored) {
         stored[0] = format;
         ByteBuffer.wrap(stored).putInt(CRC_AT, crc(blob, chunk, ByteBuffer.wrap(stored)));

@@ -137,7 +137,7 @@ public final class ContentWriter {
     private void flush() {
         int index = written++;
         Octets encoded =
-                blobs.compresses(filled)
+                isKeptWhole || blobs.compresses(filled)
                         ? ChunkFormat.encodePlain(blob, index, chunk, filled)
                         : ChunkFormat.encode(blob, index, chunk, filled);
         if (isKeptWhole) {

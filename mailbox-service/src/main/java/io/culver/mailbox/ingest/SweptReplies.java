@@ -68,7 +68,7 @@ public record SweptReplies(MessageStore store, AccountId account, AccountState p
 
     private static Optional<Long> replyId(StoredMeta meta) {
         try {
-            ThreadIds ids = ThreadIds.in(meta.decode());
+            ThreadIds ids = ThreadIds.in(meta.decodeListed());
             return ids.own().filter(_ -> ids.root().isPresent());
         } catch (MailException _) {
             return Optional.empty(); // the deletion reports a damaged meta

@@ -57,7 +57,7 @@ public final class SortKeys {
     private static final int WEIGHT_UNIT = 1024;
 
     private static final Set<MetaPart> PARTS =
-            Collections.unmodifiableSet(EnumSet.of(MetaPart.ENVELOPE, MetaPart.HEADER));
+            Collections.unmodifiableSet(EnumSet.of(MetaPart.ENVELOPE, MetaPart.LISTED_FIELDS));
 
     private final DescribeContents contents;
     private final MessageStore messages;

@@ -11,6 +11,7 @@ import io.culver.mailbox.limits.TextSearchLimits;
 import io.culver.mailbox.store.BlobStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.Store;
+import io.culver.mime.ListedFields;
 import io.culver.mime.text.AttachedDocuments;
 import io.culver.mime.text.FoldedMail;
 import io.culver.mime.text.MailText;
@@ -166,6 +167,10 @@ public final class TextScan {
         return wanted instanceof SearchCriteria.Header;
     }
 
+    private static boolean isAboutListedField(SearchCriteria.OfText wanted) {
+        return wanted instanceof SearchCriteria.Header it && ListedFields.includes(it.field());
+    }
+
     /** Reads what these criteria need of the messages. */
     void read(
             AccountId account,
@@ -183,12 +188,12 @@ public final class TextScan {
             List<SearchCriteria.OfText> wanted,
             Budget budget,
             Visitor visitor) {
-        boolean isHeader = wanted.stream().allMatch(TextScan::isAboutHeader);
+
         var reading =
                 new Reading(
                         blobs,
                         account,
-                        isHeader,
+                        wanted,
                         budget,
                         clock.instant().plus(budget.time()),
                         visitor);
@@ -216,7 +221,13 @@ public final class TextScan {
     /** One search and its remaining budget. */
     private final class Reading {
         private final AccountId account;
+
+        /** Whether the headers of the messages are enough. */
         private final boolean isHeader;
+
+        /** Whether even their {@link ListedFields} are. */
+        private final boolean isListed;
+
         private final Budget budget;
         private final Instant end;
         private final Visitor visitor;
@@ -224,18 +235,16 @@ public final class TextScan {
         private final BlobReader reader;
         private long octetsLeft;
 
-        /**
-         * @param isHeader whether the headers of the messages are enough
-         */
         Reading(
                 BlobStore octets,
                 AccountId account,
-                boolean isHeader,
+                List<SearchCriteria.OfText> wanted,
                 Budget budget,
                 Instant end,
                 Visitor visitor) {
             this.account = account;
-            this.isHeader = isHeader;
+            this.isHeader = wanted.stream().allMatch(TextScan::isAboutHeader);
+            this.isListed = wanted.stream().allMatch(TextScan::isAboutListedField);
             this.budget = budget;
             this.end = end;
             this.visitor = visitor;
@@ -253,11 +262,13 @@ public final class TextScan {
                 MetaPage page = store.messages().get(account, batch);
                 page.damaged().forEach(email -> damages.report(account, email));
                 SequencedMap<EmailId, StoredMeta> found = new LinkedHashMap<>(page.found());
-                if (!isHeader) {
-                    SequencedMap<EmailId, Blob> blobs = new LinkedHashMap<>();
-                    found.forEach((email, meta) -> blobs.put(email, meta.blob()));
-                    reader.expect(blobs);
-                }
+                SequencedMap<EmailId, Blob> blobs = new LinkedHashMap<>();
+                found.forEach((email, meta) -> {
+                    if (!isHeader || (meta.isSlim() && !isListed)) {
+                        blobs.put(email, meta.blob());
+                    }
+                });
+                reader.expect(blobs);
                 found.forEach(this::visit);
                 first += page.covered();
             }
@@ -267,7 +278,7 @@ public final class TextScan {
             if (isCallerGone.getAsBoolean() || clock.instant().isAfter(end)) {
                 throw budget.exceeded().refusal();
             }
-            MessageMeta meta = stored.decode();
+            MessageMeta meta = isListed ? stored.decodeListed() : stored.decode();
             visitor.visit(
                     email,
                     TextExtractor.extract(email, meta, read(email, meta), List.of(), 0),

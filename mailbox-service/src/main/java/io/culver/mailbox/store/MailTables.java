@@ -40,6 +40,12 @@ public final class MailTables {
                             Fate.ofAccount(SHIPPED, CARRIED, Erasure.WITH_MAIL)
                                     .inNewLife("skips ids")),
                     new StoredTable(
+                            "slim_meta",
+                            List.of(),
+                            new Bound("256 messages", "256"),
+                            Fate.ofAccount(DERIVED, REBUILT, Erasure.WITH_MAIL)
+                                    .inNewLife("skips ids")),
+                    new StoredTable(
                             "sort_keys",
                             List.of("SORT_KEYS"),
                             new Bound("256 messages", "256"),

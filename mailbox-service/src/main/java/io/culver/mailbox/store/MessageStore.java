@@ -9,6 +9,7 @@ import io.culver.model.MetaPart;
 import io.culver.model.Octets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,7 +25,8 @@ public interface MessageStore {
 
     /**
      * Whether a message of this size is stored whole by {@link #put(AccountId, EmailId,
-     * MessageMeta, Octets)}. Other messages have their octets in the {@link BlobStore}.
+     * MessageMeta, Octets)}. The store compresses such a message itself. Other messages have their
+     * octets in the {@link BlobStore}.
      */
     default boolean keepsOctets(DataSize size) {
         return false;
@@ -59,12 +61,14 @@ public interface MessageStore {
 
     /**
      * Returns the metas of up to 1,000 ids, as far as they exist. If they are large, the page
-     * covers only the first ids.
+     * covers only the first ids. Those of old mail may be {@link StoredMeta#isSlim slim}.
      */
     MetaPage get(AccountId account, List<EmailId> ids);
 
     /**
-     * As {@link #get(AccountId, List)}, but the metas may have only these parts; none means all.
+     * As {@link #get(AccountId, List)}, but the metas may have only these parts; none means all. If
+     * the parts name the {@link MetaPart#HEADER}, a node with buckets reads whole metas from there,
+     * and can fail with {@code UNAVAILABLE}.
      */
     default MetaPage get(AccountId account, List<EmailId> ids, Set<MetaPart> parts) {
         return get(account, ids);
@@ -83,4 +87,9 @@ public interface MessageStore {
     void putSortKeys(AccountId account, Map<EmailId, Octets> keys);
 
     ThreadLinks threads();
+
+    /** Absent if the store keeps the whole metas of old mail. */
+    default Optional<SlimMetas> slimMetas() {
+        return Optional.empty();
+    }
 }

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -37,23 +38,56 @@ public record MetaPage(Map<EmailId, StoredMeta> found, Set<EmailId> damaged, int
             List<EmailId> ids,
             int batch,
             Function<List<EmailId>, Map<EmailId, byte[]>> rows) {
+        return read(ids, batch, List.of(Source.whole(account, rows)));
+    }
+
+    /**
+     * The same for a store with slim metas. A meta is written in its new form before the other is
+     * deleted, so a reader who has missed both finds the whole one at the second attempt.
+     */
+    public static MetaPage read(
+            AccountId account,
+            List<EmailId> ids,
+            int batch,
+            Function<List<EmailId>, Map<EmailId, byte[]>> wholeRows,
+            Function<List<EmailId>, Map<EmailId, byte[]>> slimRows) {
+        Source whole = Source.whole(account, wholeRows);
+        var slim = new Source(slimRows, (id, row) -> StoredMeta.openSlim(account, id, row));
+        return read(ids, batch, List.of(whole, slim, whole));
+    }
+
+    private static MetaPage read(List<EmailId> ids, int batch, List<Source> sources) {
         Map<EmailId, StoredMeta> found = HashMap.newHashMap(ids.size());
         Set<EmailId> damaged = new HashSet<>();
         int covered = 0;
         long octets = 0;
         while (covered < ids.size() && octets < MailboxLimits.META_PAGE_OCTETS) {
-            List<EmailId> next = ids.subList(covered, Math.min(covered + batch, ids.size()));
-            for (var row : rows.apply(next).entrySet()) {
-                EmailId id = row.getKey();
-                try {
-                    found.put(id, StoredMeta.open(account, id, row.getValue()));
-                } catch (MailException _) {
-                    damaged.add(id);
+            List<EmailId> missing = ids.subList(covered, Math.min(covered + batch, ids.size()));
+            covered += missing.size();
+            for (Source source : sources) {
+                Map<EmailId, byte[]> rows = source.rows.apply(missing);
+                for (var row : rows.entrySet()) {
+                    try {
+                        found.put(row.getKey(), source.opener.apply(row.getKey(), row.getValue()));
+                    } catch (MailException _) {
+                        damaged.add(row.getKey());
+                    }
+                    octets += row.getValue().length;
                 }
-                octets += row.getValue().length;
+                missing = missing.stream().filter(it -> !rows.containsKey(it)).toList();
+                if (missing.isEmpty()) {
+                    break;
+                }
             }
-            covered += next.size();
         }
         return new MetaPage(found, damaged, covered);
+    }
+
+    private record Source(
+            Function<List<EmailId>, Map<EmailId, byte[]>> rows,
+            BiFunction<EmailId, byte[], StoredMeta> opener) {
+        static Source whole(AccountId account, Function<List<EmailId>, Map<EmailId, byte[]>> rows) {
+            return new Source(rows, (id, row) -> StoredMeta.open(account, id, row));
+        }
     }
 }

@@ -30,13 +30,13 @@ public record Store(
         Runnable onClose)
         implements AutoCloseable {
 
-    /** The same store, with the octets of messages read through another port. */
-    public Store withBlobs(BlobStore other) {
+    /** The same store, with messages read through other ports. */
+    public Store withContents(MessageStore metas, BlobStore octets) {
         return new Store(
                 accountLog,
                 snapshots,
-                messages,
-                other,
+                metas,
+                octets,
                 indexManifests,
                 parcels,
                 retentions,

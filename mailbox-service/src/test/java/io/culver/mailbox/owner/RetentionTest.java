@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.limits.RetentionLimits;
 import io.culver.mailbox.watch.NewMailNotices;
 import io.culver.model.Attempt;

@@ -7,13 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.RetainedPast;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.domain.ObjectId;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;

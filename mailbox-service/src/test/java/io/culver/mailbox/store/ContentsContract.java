@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.ingest.Beginnings;
 import io.culver.mailbox.ingest.BlobReader;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.MailboxLimits;

@@ -101,6 +101,7 @@ class CqlRulesTest {
                         "account_log",
                         "account_object",
                         "message_meta",
+                        "slim_meta",
                         "sort_keys",
                         "thread_link",
                         "blob_chunk",
@@ -123,7 +124,7 @@ class CqlRulesTest {
                         "registry",
                         "schema_version"),
                 Set.copyOf(statements.stream().flatMap(Statement::written).distinct().toList()));
-        assertEquals(24, tables().size());
+        assertEquals(25, tables().size());
     }
 
     @Test
@@ -223,12 +224,17 @@ class CqlRulesTest {
     }
 
     @Test
-    void usesNeitherTtlNorTimestamps() {
+    void usesNoTtlAndTimestampsOnlyToMoveMetas() {
         for (Statement statement : statements) {
             String cql = statement.cql.toUpperCase(Locale.ROOT);
             assertFalse(cql.contains("TTL"), statement::toString);
             assertFalse(cql.contains("TIME_TO_LIVE"), statement::toString);
-            assertFalse(cql.contains("USING "), statement::toString);
+            boolean movesMeta =
+                    statement.name.endsWith("_TIMED")
+                            && statement
+                                    .written()
+                                    .anyMatch(Set.of("message_meta", "slim_meta")::contains);
+            assertEquals(movesMeta, cql.contains("USING "), statement::toString);
             assertFalse(cql.matches(".*\\bSTATIC\\b.*"), statement::toString);
         }
     }

@@ -10,9 +10,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.store.AppendOutcome;

@@ -29,8 +29,8 @@ record Plan(
     /**
      * The order of the snapshots. What a row refers to was written before it and is deleted much
      * later, so it is in a later step. All other tables follow the chunks: so metas show which
-     * chunks the logs do not know. Labels are last: they have all octets whose rows were deleted
-     * before.
+     * chunks the logs do not know. Labels and slim metas are last: they replace rows that were
+     * deleted before.
      */
     private static final List<Set<String>> ORDER =
             List.of(
@@ -39,7 +39,7 @@ record Plan(
                     Set.of("account_object", "index_manifest"),
                     Set.of("blob_chunk"),
                     Set.of(),
-                    Set.of("parcel"));
+                    Set.of("parcel", "slim_meta"));
 
     static final int STEPS = ORDER.size();
 

@@ -20,7 +20,8 @@ final class MailCompaction {
             """;
 
     private static final Pattern MAIL_TABLE =
-            Pattern.compile("(?s)CREATE TABLE IF NOT EXISTS (blob_chunk|message_meta) .*");
+            Pattern.compile(
+                    "(?s)CREATE TABLE IF NOT EXISTS (blob_chunk|message_meta|slim_meta) .*");
 
     private static final String UNIFIED =
             " AND compaction = {'class': 'UnifiedCompactionStrategy', 'scaling_parameters': 'T4'}";

@@ -53,7 +53,8 @@ final class SchemaMigrator {
                     "V016__expiry.cql",
                     "V017__registry.cql",
                     "V018__event_position.cql",
-                    "V019__thread_link.cql");
+                    "V019__thread_link.cql",
+                    "V020__slim_meta.cql");
 
     /**
      * Recorded while some mail may be in a bucket only. It has no file, but follows {@link #FILES},
@@ -63,6 +64,9 @@ final class SchemaMigrator {
 
     /** Recorded once the keyspace has a standby, or is one. Version 0.3 then refuses to start. */
     static final int IS_SITE = 5;
+
+    /** Recorded while some metas may be slim. Version 0.4 then refuses to start. */
+    static final int HAS_SLIM_METAS = 6;
 
     private static final int FIRST_ADDITION = 1_001;
 
@@ -128,7 +132,7 @@ final class SchemaMigrator {
                     "A backup is being restored into Cassandra keyspace %s: wait for culver restore, or run it again"
                             .formatted(config.keyspace()));
         }
-        if (versions.find(IS_SITE + 1).isPresent()) {
+        if (versions.find(HAS_SLIM_METAS + 1).isPresent()) {
             throw new UnusableStoreException(
                     "Cassandra keyspace %s was upgraded by a newer version of Culver: run that version"
                             .formatted(config.keyspace()));
@@ -149,7 +153,7 @@ final class SchemaMigrator {
 
     /** Whether this version of Culver knows a recorded version. */
     static boolean isKnown(int version) {
-        return (version >= 1 && version <= IS_SITE)
+        return (version >= 1 && version <= HAS_SLIM_METAS)
                 || (version >= FIRST_ADDITION && version < FIRST_ADDITION + ADDITIONS.size())
                 || version == JOINS_SMALL_MESSAGES
                 || version == RESTORING;

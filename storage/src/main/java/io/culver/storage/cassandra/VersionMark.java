@@ -33,6 +33,10 @@ public final class VersionMark implements NeedsBucket {
         return new VersionMark(client, SchemaMigrator.NEEDS_BUCKET);
     }
 
+    public static VersionMark ofSlimMetas(CqlClient client) {
+        return new VersionMark(client, SchemaMigrator.HAS_SLIM_METAS);
+    }
+
     public static VersionMark ofSite(CqlClient client) {
         return new VersionMark(client, SchemaMigrator.IS_SITE);
     }

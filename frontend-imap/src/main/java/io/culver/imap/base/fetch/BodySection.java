@@ -4,6 +4,7 @@ import io.culver.imap.protocol.FetchItem;
 import io.culver.imap.protocol.FetchItem.Message;
 import io.culver.imap.wire.ResponseWriter;
 import io.culver.mime.HeaderFieldsFilter;
+import io.culver.mime.ListedFields;
 import io.culver.model.BodyPart;
 import io.culver.model.MessageRow;
 import io.culver.model.MetaPart;
@@ -39,7 +40,13 @@ record BodySection(
         if (section.equals(Section.MESSAGE)) {
             return Set.of();
         }
-        return section.isInMessageHeader() ? Set.of(MetaPart.HEADER) : Set.of(MetaPart.STRUCTURE);
+        if (!section.isInMessageHeader()) {
+            return Set.of(MetaPart.STRUCTURE);
+        }
+        boolean isListed =
+                section.kind() == Section.Kind.HEADER_FIELDS
+                        && section.names().stream().allMatch(ListedFields::includes);
+        return Set.of(isListed ? MetaPart.LISTED_FIELDS : MetaPart.HEADER);
     }
 
     /** Only {@code HEADER.FIELDS} is cached, because clients request it repeatedly. */

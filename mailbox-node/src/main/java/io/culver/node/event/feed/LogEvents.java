@@ -108,7 +108,7 @@ record LogEvents(AccountOwners owners, MessageStore messages, Clock clock) imple
                                         : Stream.empty())
                         .distinct()
                         .toList();
-        Set<MetaPart> parts = Set.of(MetaPart.ENVELOPE, MetaPart.HEADER);
+        Set<MetaPart> parts = Set.of(MetaPart.ENVELOPE, MetaPart.LISTED_FIELDS);
         Map<EmailId, PartialMeta> found = new HashMap<>();
         while (!left.isEmpty()) {
             MetaPage page = messages.get(account, left, parts);

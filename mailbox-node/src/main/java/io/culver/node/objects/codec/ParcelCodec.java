@@ -169,6 +169,7 @@ public final class ParcelCodec<T> {
                 .setDirection(DIRECTIONS.indexOf(it.direction()))
                 .setReturns(it.returns())
                 .setHasDeletedRows(it.hasDeletedRows())
+                .setHasSlimMetas(it.hasSlimMetas())
                 .setIsCopy(it.isCopy())
                 .setKeep(it.keep().toMillis())
                 .build();
@@ -183,6 +184,7 @@ public final class ParcelCodec<T> {
                 DIRECTIONS.get(it.getDirection()),
                 it.getReturns(),
                 it.getHasDeletedRows(),
+                it.getHasSlimMetas(),
                 it.getIsCopy(),
                 Duration.ofMillis(it.getKeep()));
     }

@@ -28,6 +28,7 @@ public record Installation(
         Direction direction,
         int returns,
         boolean hasDeletedRows,
+        boolean hasSlimMetas,
         boolean isCopy,
         Duration keep) {
     public Installation {
@@ -43,7 +44,16 @@ public record Installation(
 
     public static Installation of(UUID id, Duration keep) {
         return new Installation(
-                id, 0, List.of(), Instant.EPOCH, Direction.TO_BUCKETS, 0, false, false, keep);
+                id,
+                0,
+                List.of(),
+                Instant.EPOCH,
+                Direction.TO_BUCKETS,
+                0,
+                false,
+                false,
+                false,
+                keep);
     }
 
     public Installation withToken(long token, Instant now, Duration kept) {
@@ -54,12 +64,30 @@ public record Installation(
                                 Stream.of(token))
                         .toList();
         return new Installation(
-                id, buckets, last, now, direction, returns, hasDeletedRows, isCopy, kept);
+                id,
+                buckets,
+                last,
+                now,
+                direction,
+                returns,
+                hasDeletedRows,
+                hasSlimMetas,
+                isCopy,
+                kept);
     }
 
     public Installation withBuckets(int count) {
         return new Installation(
-                id, count, tokens, renewed, direction, returns, hasDeletedRows, isCopy, keep);
+                id,
+                count,
+                tokens,
+                renewed,
+                direction,
+                returns,
+                hasDeletedRows,
+                hasSlimMetas,
+                isCopy,
+                keep);
     }
 
     public Installation withDirection(Direction next) {
@@ -72,18 +100,37 @@ public record Installation(
                 next,
                 begun,
                 hasDeletedRows && next != Direction.RETURNED,
+                hasSlimMetas && next != Direction.RETURNED,
                 isCopy,
                 keep);
     }
 
-    public Installation withDeletedRows() {
+    public Installation withDeletedRows(boolean slims) {
         return new Installation(
-                id, buckets, tokens, renewed, direction, returns, true, isCopy, keep);
+                id,
+                buckets,
+                tokens,
+                renewed,
+                direction,
+                returns,
+                true,
+                hasSlimMetas || slims,
+                isCopy,
+                keep);
     }
 
     public Installation asCopy(boolean is) {
         return new Installation(
-                id, buckets, tokens, renewed, direction, returns, hasDeletedRows, is, keep);
+                id,
+                buckets,
+                tokens,
+                renewed,
+                direction,
+                returns,
+                hasDeletedRows,
+                hasSlimMetas,
+                is,
+                keep);
     }
 
     /** Until when a backup that began at this time finds its objects; empty if it needs none. */

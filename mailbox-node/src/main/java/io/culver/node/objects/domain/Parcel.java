@@ -29,7 +29,7 @@ public record Parcel(
     }
 
     /**
-     * The life of a parcel. Only a return or a restore takes it back, by the last step. Labels
+     * The life of a parcel. Only a return or a restore takes it back, to {@link #DELETING}. Labels
      * store the ordinal.
      */
     public enum Stage {
@@ -41,8 +41,14 @@ public record Parcel(
         INSTALLED,
         /** Some rows may be deleted. */
         DELETING,
-        /** All rows are deleted. */
-        ALONE;
+        /** All rows with octets are deleted. */
+        ALONE,
+        /** The metas are slim, too. Some may be so in the two stages before. */
+        SLIM;
+
+        public boolean isAlone() {
+            return compareTo(ALONE) >= 0;
+        }
 
         public boolean isInstalled() {
             return compareTo(INSTALLED) >= 0;

@@ -25,6 +25,7 @@ record Content(
         String sha256,
         long digest,
         boolean hasHeader,
+        boolean isSlim,
         Octets sealedMeta) {
     /**
      * Reads the metas that exist and are intact, in the order of the ids, until the visitor returns
@@ -36,7 +37,8 @@ record Content(
             List<EmailId> emails,
             Predicate<Content> visitor) {
         for (int from = 0; from < emails.size(); ) {
-            MetaPage page = metas.get(account, emails.subList(from, emails.size()));
+            MetaPage page =
+                    metas.get(account, emails.subList(from, emails.size()), StoredMeta.WHOLE);
             for (EmailId email : emails.subList(from, from + page.covered())) {
                 Optional<Content> content =
                         Optional.ofNullable(page.found().get(email))
@@ -65,6 +67,7 @@ record Content(
                                                 it.sha256,
                                                 it.digest,
                                                 it.hasHeader,
+                                                it.isSlim,
                                                 Octets.EMPTY))
                                 == null);
         return all;
@@ -86,6 +89,7 @@ record Content(
                             meta.sha256(),
                             PackedMessage.digestOf(meta),
                             meta.header().isPresent(),
+                            stored.isSlim(),
                             stored.sealed(account, email)));
         } catch (MailException _) {
             return Optional.empty();

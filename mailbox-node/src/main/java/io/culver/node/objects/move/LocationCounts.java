@@ -59,7 +59,7 @@ public final class LocationCounts {
                         case PLANNED -> Place.STORE;
                         case WRITTEN -> Place.UNCHECKED;
                         case INSTALLED, DELETING -> Place.BOTH;
-                        case ALONE -> Place.BUCKET;
+                        case ALONE, SLIM -> Place.BUCKET;
                     };
             parcel.emails()
                     .forEach(it ->

@@ -1,7 +1,7 @@
 package io.culver.node.objects.move;
 
 import io.culver.mailbox.limits.ObjectLimits;
-import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -49,15 +49,15 @@ public final class Mover {
     /**
      * Moves nothing yet.
      *
-     * @param blobs reads from rows and from parcels
+     * @param source reads from rows and from parcels
      */
-    public Mover(ObjectEnvironment environment, MoverPorts ports, BlobStore blobs) {
+    public Mover(ObjectEnvironment environment, MoverPorts ports, Store source) {
         this.environment = environment;
         this.ports = ports;
         pace = new Pace(environment);
-        packer = new Packer(environment, ports, blobs.uncached(), pace);
+        packer = new Packer(environment, ports, source, pace);
         check = new ParcelCheck(environment, pace);
-        deletion = new RowDeletion(environment, ports, check);
+        deletion = new RowDeletion(environment, ports, check, pace);
     }
 
     /**

@@ -25,6 +25,9 @@ public interface MoverPorts {
      */
     void requireReadersEverywhere();
 
+    /** Whether all mailbox nodes find slim metas. */
+    boolean maySlim();
+
     /** The blobs that the account's index manifest names. */
     Set<UUID> indexFiles(AccountId account);
 

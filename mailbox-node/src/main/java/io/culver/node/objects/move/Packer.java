@@ -2,6 +2,8 @@ package io.culver.node.objects.move;
 
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailException;
@@ -24,6 +26,7 @@ import java.util.stream.Collectors;
 final class Packer {
     private final ObjectEnvironment environment;
     private final MoverPorts ports;
+    private final MessageStore metas;
     private final BlobStore source;
     private final Pace pace;
     private final Set<UUID> writing = ConcurrentHashMap.newKeySet();
@@ -31,10 +34,11 @@ final class Packer {
     /**
      * @param source reads from rows and from parcels
      */
-    Packer(ObjectEnvironment environment, MoverPorts ports, BlobStore source, Pace pace) {
+    Packer(ObjectEnvironment environment, MoverPorts ports, Store source, Pace pace) {
         this.environment = environment;
         this.ports = ports;
-        this.source = source;
+        this.metas = source.messages();
+        this.source = source.blobs().uncached();
         this.pace = pace;
     }
 
@@ -94,11 +98,11 @@ final class Packer {
         var octets = new AtomicLong();
         rest.clear();
         Content.forEach(
-                environment.store().messages(),
+                metas,
                 visit.account(),
                 emails,
                 next -> {
-                    if (!next.hasHeader()) {
+                    if (!next.hasHeader() && !next.isSlim()) {
                         return true;
                     }
                     if (octets.addAndGet(next.octets()) > ObjectLimits.PARCEL_OCTETS

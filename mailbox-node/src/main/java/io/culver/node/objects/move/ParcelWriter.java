@@ -96,7 +96,7 @@ final class ParcelWriter {
             digest.update(plain.get());
             int length = plain.get().length;
             Octets compressed =
-                    environment.store().blobs().compresses(length)
+                    ChunkFormat.isPlain(stored.get())
                             ? ChunkFormat.encode(content.blob().id(), index, plain.get(), length)
                             : stored.get();
             chunks.add(seal(key, content, index, compressed));

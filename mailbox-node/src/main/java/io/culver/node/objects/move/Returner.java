@@ -2,7 +2,11 @@ package io.culver.node.objects.move;
 
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.ingest.PendingWrites;
+import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.MessageStore;
+import io.culver.mailbox.store.SlimMetas;
+import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MailError;
@@ -13,6 +17,7 @@ import io.culver.node.objects.domain.Installation;
 import io.culver.node.objects.domain.Label;
 import io.culver.node.objects.domain.Parcel;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +25,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 
-/** Brings the octets of parcels back into the store's rows, and drops the parcels. Thread-safe. */
+/**
+ * Brings the octets and metas of parcels back into the store's rows, and drops the parcels.
+ * Thread-safe.
+ */
 public final class Returner {
     private final ObjectEnvironment environment;
     private final MoverPorts ports;
+    private final MessageStore metas;
     private final BlobStore source;
     private final BlobStore rows;
     private final Pace pace;
@@ -33,12 +43,13 @@ public final class Returner {
     /**
      * Returns nothing yet.
      *
-     * @param blobs reads from rows and from parcels
+     * @param readers reads from rows and from parcels
      */
-    public Returner(ObjectEnvironment environment, MoverPorts ports, BlobStore blobs) {
+    public Returner(ObjectEnvironment environment, MoverPorts ports, Store readers) {
         this.environment = environment;
         this.ports = ports;
-        source = blobs.uncached();
+        metas = readers.messages();
+        source = readers.blobs().uncached();
         rows = environment.store().blobs().uncached();
         pace = new Pace(environment);
     }
@@ -62,6 +73,7 @@ public final class Returner {
             throw new MailException(
                     MailError.UNAVAILABLE, "Another command has changed the direction meanwhile");
         }
+        metas.slimMetas().ifPresent(it -> it.mark().set(false));
         environment.store().parcels().needsBucket().set(false);
     }
 
@@ -85,7 +97,7 @@ public final class Returner {
 
     private void visitPartition(AccountId account, long partition, Label listed, Tally tally) {
         Label label = listed;
-        if (label.parcels().stream().anyMatch(parcel -> parcel.stage() == Parcel.Stage.ALONE)) {
+        if (label.parcels().stream().anyMatch(parcel -> parcel.stage().isAlone())) {
             label =
                     environment
                             .records()
@@ -108,7 +120,7 @@ public final class Returner {
 
     /** If this return is given up, the rows that it has written are deleted again. */
     private Parcel backToDeleting(Parcel parcel) {
-        return parcel.stage() == Parcel.Stage.ALONE
+        return parcel.stage().isAlone()
                 ? parcel.at(Parcel.Stage.DELETING, environment.now())
                 : parcel;
     }
@@ -120,6 +132,7 @@ public final class Returner {
                 List.copyOf(Content.all(environment.store().messages(), account, wanted).values());
         Set<EmailId> damaged = write(account, contents);
         damaged.addAll(withDamagedMeta(account, wanted, contents));
+        metas.slimMetas().ifPresent(it -> damaged.addAll(makeWhole(it, account, parcel)));
         Set<EmailId> left = notInRows(account, contents);
         left.addAll(damaged);
         deleteExpired(account, contents);
@@ -149,6 +162,34 @@ public final class Returner {
     private static Label keepOnly(Set<EmailId> left, Parcel parcel, Label stored) {
         return stored.changing(
                 parcel.id(), parcel.stage(), same -> same.without(email -> !left.contains(email)));
+    }
+
+    /**
+     * Returns the messages whose metas stay slim. Takes parcels of any stage, as a backup may have
+     * a slim row that is younger than its label.
+     */
+    private Set<EmailId> makeWhole(SlimMetas slim, AccountId account, Parcel parcel) {
+        Set<EmailId> lost = new HashSet<>();
+        for (List<EmailId> some :
+                parcel.emails().stream()
+                        .gather(Gatherers.windowFixed(MailboxLimits.BEGINNINGS))
+                        .toList()) {
+            Map<EmailId, Octets> whole = new HashMap<>();
+            Content.forEach(
+                    metas,
+                    account,
+                    some,
+                    it -> {
+                        if (it.isSlim()) {
+                            lost.add(it.email());
+                        } else {
+                            whole.put(it.email(), it.sealedMeta());
+                        }
+                        return true;
+                    });
+            slim.makeWhole(account, whole);
+        }
+        return lost;
     }
 
     private List<EmailId> withDamagedMeta(

@@ -1,6 +1,8 @@
 package io.culver.node.objects.move;
 
+import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.limits.MailboxLimits;
+import io.culver.mailbox.store.SlimMetas;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.node.objects.access.ObjectEnvironment;
@@ -22,7 +24,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Deletes the rows with the octets of installed parcels. Thread-safe.
+ * Deletes the rows with the octets of installed parcels, and slims their metas. Thread-safe.
  *
  * <p>The label records a lease first. A return waits for its end, so no deletion follows the rows
  * that it writes.
@@ -31,8 +33,10 @@ final class RowDeletion {
     private final ObjectEnvironment environment;
     private final MoverPorts ports;
     private final ParcelCheck check;
+    private final Pace pace;
 
-    RowDeletion(ObjectEnvironment environment, MoverPorts ports, ParcelCheck check) {
+    RowDeletion(ObjectEnvironment environment, MoverPorts ports, ParcelCheck check, Pace pace) {
+        this.pace = pace;
         this.environment = environment;
         this.ports = ports;
         this.check = check;
@@ -41,13 +45,18 @@ final class RowDeletion {
     /** Deletes the rows of a parcel if that is allowed and due. */
     void run(Visit visit, long partition, Parcel parcel) {
         if (environment.config().keepsRows().isPresent()
-                || parcel.stage() == Stage.ALONE
+                || parcel.stage() == Stage.SLIM
                 || parcel.copies() < environment.buckets().size()) {
             return;
         }
         Instant due = parcel.since().plus(environment.times().deleteAfter());
         if (parcel.stage() == Stage.INSTALLED && due.isAfter(environment.now())) {
             visit.waitsUntil(due);
+            return;
+        }
+        Optional<SlimMetas> slimming =
+                environment.store().messages().slimMetas().filter(_ -> ports.maySlim());
+        if (parcel.stage() == Stage.ALONE && slimming.isEmpty()) {
             return;
         }
         environment.watch().requireReadable();
@@ -58,34 +67,46 @@ final class RowDeletion {
         });
         Map<EmailId, Content> contents =
                 Content.all(environment.store().messages(), account, parcel.emails());
-        if (check.isPresent(visit, partition, parcel) && isAllowed()) {
-            delete(visit, partition, parcel, contents);
+        if (parcel.stage() == Stage.ALONE) {
+            // No writing of parcels sets the pace for mail that has moved long ago.
+            parcel.messages().forEach(it -> pace.chunk(it.metaLength()));
+        }
+        if (check.isPresent(visit, partition, parcel) && isAllowed(slimming)) {
+            delete(visit, partition, parcel, contents, slimming);
         }
     }
 
     /**
      * Asked after the parcel was seen in its label: so a return that has begun since will find it.
      */
-    private boolean isAllowed() {
+    private boolean isAllowed(Optional<SlimMetas> slimming) {
         Installation now =
                 environment
                         .records()
                         .changeInstallation(it ->
                                 it.direction() == Installation.Direction.TO_BUCKETS
-                                        ? it.withDeletedRows()
+                                        ? it.withDeletedRows(slimming.isPresent())
                                         : it);
         if (now.direction() != Installation.Direction.TO_BUCKETS) {
             return false;
         }
-        NeedsBucket mark = environment.store().parcels().needsBucket();
-        if (!mark.isSet()) {
-            mark.set(true);
-        }
+        set(environment.store().parcels().needsBucket());
+        slimming.ifPresent(it -> set(it.mark()));
         return true;
     }
 
+    private static void set(NeedsBucket mark) {
+        if (!mark.isSet()) {
+            mark.set(true);
+        }
+    }
+
     private void delete(
-            Visit visit, long partition, Parcel parcel, Map<EmailId, Content> contents) {
+            Visit visit,
+            long partition,
+            Parcel parcel,
+            Map<EmailId, Content> contents,
+            Optional<SlimMetas> slimming) {
         AccountId account = visit.account();
         Instant now = environment.now();
         Instant until = now.plus(environment.times().lease());
@@ -96,36 +117,50 @@ final class RowDeletion {
         }
         List<Content> named =
                 label.get().parcel(parcel.id()).stream()
-                        .flatMap(it -> it.emails().stream())
+                        .flatMap(it -> matching(it, contents).emails().stream())
                         .flatMap(it -> Stream.ofNullable(contents.get(it)))
                         .toList();
         for (List<Content> some :
                 named.stream().gather(Gatherers.windowFixed(MailboxLimits.BEGINNINGS)).toList()) {
-            if (environment.now().isAfter(now.plus(environment.times().lease().dividedBy(2)))) {
+            if (isLate(now)) {
                 visit.waitsUntil(until);
                 return;
             }
-            environment
-                    .store()
-                    .blobs()
-                    .deleteOctets(
-                            account,
-                            some.stream().collect(Collectors.toMap(Content::email, Content::blob)));
+            Map<EmailId, Blob> blobs =
+                    some.stream().collect(Collectors.toMap(Content::email, Content::blob));
+            if (parcel.stage() != Stage.ALONE) {
+                environment.store().blobs().deleteOctets(account, blobs);
+            }
+            if (slimming.isPresent()) {
+                if (isLate(now)) {
+                    visit.waitsUntil(until);
+                    return;
+                }
+                slimming.get().slim(account, blobs.keySet());
+            }
         }
+        Stage reached = slimming.isPresent() ? Stage.SLIM : Stage.ALONE;
         var _ =
                 environment
                         .records()
-                        .changeLabel(account, partition, stored -> endLease(stored, parcel, until));
+                        .changeLabel(
+                                account,
+                                partition,
+                                stored -> endLease(stored, parcel, until, reached));
         visit.tally().add(Tally.Kind.FREED, named.size());
     }
 
+    private boolean isLate(Instant leased) {
+        return environment.now().isAfter(leased.plus(environment.times().lease().dividedBy(2)));
+    }
+
     /** Records that all rows are deleted, unless the label no longer has this lease. */
-    private Label endLease(Label label, Parcel parcel, Instant until) {
+    private Label endLease(Label label, Parcel parcel, Instant until, Stage reached) {
         if (!label.deletingUntil().equals(until)) {
             return label;
         }
-        UnaryOperator<Parcel> markAlone = same -> same.at(Stage.ALONE, environment.now());
-        return label.changing(parcel.id(), Stage.DELETING, markAlone)
+        Stage leased = parcel.stage() == Stage.ALONE ? Stage.ALONE : Stage.DELETING;
+        return label.changing(parcel.id(), leased, same -> same.at(reached, environment.now()))
                 .withDeletingUntil(Instant.EPOCH);
     }
 

@@ -2,7 +2,7 @@ package io.culver.node.objects.read;
 
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.mailbox.search.LargeFiles;
-import io.culver.mailbox.store.BlobStore;
+import io.culver.mailbox.store.Store;
 import io.culver.model.AccountId;
 import io.culver.node.objects.access.ObjectEnvironment;
 import java.util.concurrent.Executor;
@@ -15,7 +15,7 @@ public final class ObjectReaders {
     private final BucketReads reads;
     private final KnownLabels labels;
     private final Ranges ranges;
-    private final ParcelBlobs blobs;
+    private final Store store;
     private final BucketFiles files;
 
     /** Reads nothing yet. */
@@ -34,17 +34,17 @@ public final class ObjectReaders {
                         threads,
                         environment.clock(),
                         Math.min(ObjectLimits.AHEAD_OCTETS, octets / 4));
-        blobs =
-                new ParcelBlobs(
-                        environment.store().blobs(),
-                        labels,
-                        new ParcelReader(environment, labels, reads, ranges, ahead)::read,
-                        ahead);
+        Store rows = environment.store();
+        var reader = new ParcelReader(environment, labels, reads, ranges, ahead);
+        var blobs = new ParcelBlobs(rows.blobs(), labels, reader::read, ahead);
+        var metas = new ParcelMetas(rows.messages(), new WholeMetas(labels, reader, blobs));
+        store = rows.withContents(metas, blobs);
         files = new BucketFiles(environment, labels, reads, ranges);
     }
 
-    public BlobStore blobs() {
-        return blobs;
+    /** The store, reading from rows and from parcels. */
+    public Store store() {
+        return store;
     }
 
     public LargeFiles files() {

@@ -8,6 +8,7 @@ import io.culver.model.Octets;
 import io.culver.node.objects.access.ObjectEnvironment;
 import io.culver.node.objects.domain.Extent;
 import io.culver.node.objects.domain.Label;
+import io.culver.node.objects.domain.PackedMessage;
 import io.culver.storage.codec.SealingKey;
 import java.time.Instant;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ final class ParcelReader {
     /**
      * Fails with {@code UNAVAILABLE} if the buckets cannot be used.
      *
-     * @param wanted at most one chunk of each message
+     * @param wanted at most one chunk of each message, or only metas
      */
     Result read(AccountId account, List<Chunk> wanted) {
         Map<EmailId, Octets> found = HashMap.newHashMap(wanted.size());
@@ -70,7 +71,7 @@ final class ParcelReader {
                     attempt == 0 ? labels.key(account) : labels.freshKey(account);
             Map<Extent, Ranges.Range> covering =
                     ranges.cover(rest.stream().map(Chunk::extent).toList(), attempt / 2);
-            if (attempt == 0) {
+            if (attempt == 0 && rest.getFirst().index() != PackedMessage.META) {
                 ahead.follow(account, rest);
             }
             isAway = !take(rest, covering, key, found);

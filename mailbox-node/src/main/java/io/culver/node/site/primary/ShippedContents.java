@@ -31,8 +31,8 @@ public record ShippedContents(MessageStore metas, BlobStore blobs) {
                     metas.get(
                             account,
                             emails.subList(
-                                    from,
-                                    Math.min(emails.size(), from + MailboxLimits.BEGINNINGS)));
+                                    from, Math.min(emails.size(), from + MailboxLimits.BEGINNINGS)),
+                            StoredMeta.WHOLE);
             Map<EmailId, StoredMeta> some = new LinkedHashMap<>();
             long octets = 0;
             for (EmailId email : emails.subList(from, from + page.covered())) {

@@ -129,11 +129,12 @@ final class ContentCopy {
         MessageMeta meta = begun.meta();
         int index = piece.first();
         BlobStore blobs = store.blobs();
+        boolean isKeptWhole = store.messages().keepsOctets(meta.size());
         Octets chunk =
-                blobs.compresses(plain.length)
+                isKeptWhole || blobs.compresses(plain.length)
                         ? ChunkFormat.encodePlain(meta.blob(), index, plain, plain.length)
                         : ChunkFormat.encode(meta.blob(), index, plain, plain.length);
-        boolean isKeptWhole = store.messages().keepsOctets(meta.size());
+
         if (!begun.isWhole()) {
             writes.begin(() -> blobs.put(meta.blob(), index, chunk));
             return;

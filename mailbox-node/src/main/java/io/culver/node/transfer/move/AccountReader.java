@@ -99,7 +99,9 @@ public final class AccountReader {
 
     private void readContents(AccountId account, List<EmailId> emails, Consumer<AccountPart> out) {
         for (int from = 0; from < emails.size(); ) {
-            MetaPage page = store.messages().get(account, emails.subList(from, emails.size()));
+            MetaPage page =
+                    store.messages()
+                            .get(account, emails.subList(from, emails.size()), StoredMeta.WHOLE);
             Map<EmailId, StoredMeta> some = new LinkedHashMap<>();
             long octets = 0;
             for (var found : page.found().entrySet()) {

@@ -10,6 +10,7 @@ import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.ingest.ArrivingReplies;
+import io.culver.mailbox.ingest.ChunkFormat;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.limits.LifeLimits;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -215,7 +216,8 @@ public final class AccountWriter implements Arrival {
         if (chunks.size() == 1 && Blob.of(meta).chunks() == 1) {
             writes.begin(() -> {
                 if (store.messages().keepsOctets(meta.size())) {
-                    store.messages().put(id, content.email(), meta, chunks.getFirst());
+                    Octets plain = ChunkFormat.asPlain(meta.blob(), chunks.getFirst());
+                    store.messages().put(id, content.email(), meta, plain);
                 } else {
                     blobs.put(meta.blob(), 0, chunks.getFirst());
                     store.messages().put(id, content.email(), meta);

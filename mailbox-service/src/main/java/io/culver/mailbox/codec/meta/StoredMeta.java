@@ -20,7 +20,10 @@ import io.culver.proto.model.v1.ModelProto;
 import io.culver.storage.codec.ChecksummedFrame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HexFormat;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntPredicate;
@@ -34,10 +37,22 @@ public final class StoredMeta {
     public static final Set<MetaPart> OVERVIEW =
             Set.of(MetaPart.ENVELOPE_TEXT, MetaPart.STRUCTURE_TEXT);
 
+    /** The parts to request for a meta that is to be stored elsewhere, which must not be slim. */
+    public static final Set<MetaPart> WHOLE = Set.of(MetaPart.values());
+
+    /** Empty if the meta is slim. */
     private final ByteString stored;
+
+    private final Optional<SlimMeta> slim;
 
     private StoredMeta(ByteString stored) {
         this.stored = stored;
+        slim = Optional.empty();
+    }
+
+    private StoredMeta(SlimMeta slim) {
+        stored = ByteString.EMPTY;
+        this.slim = Optional.of(slim);
     }
 
     public static StoredMeta of(MessageMeta meta) {
@@ -56,7 +71,7 @@ public final class StoredMeta {
 
     /** This meta as {@link #seal} returns it. */
     public Octets sealed(AccountId account, EmailId email) {
-        return ChecksummedFrame.seal(stored, place(account, email));
+        return ChecksummedFrame.seal(only(Set.of()), place(account, email));
     }
 
     /** What {@link #seal} returned, with only the parts for a list of messages: about an eighth. */
@@ -75,6 +90,36 @@ public final class StoredMeta {
                         ChecksummedFrame.open(ByteBuffer.wrap(sealed), place(account, email))));
     }
 
+    /** The slim form of what {@link #seal} returned; empty if that is damaged, or has no header. */
+    public static Optional<byte[]> slimmed(AccountId account, EmailId email, byte[] sealed) {
+        try {
+            return Optional.of(open(account, email, sealed).decode())
+                    .filter(it -> it.header().isPresent())
+                    .map(it -> SlimMeta.of(account, email, it).kept())
+                    .map(it -> ChecksummedFrame.seal(it, slimPlace(account, email)).shared());
+        } catch (MailException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Opens what {@link #slimmed} returned for this content. Fails with {@code CORRUPTION} for
+     * anything else.
+     */
+    public static StoredMeta openSlim(AccountId account, EmailId email, byte[] sealed) {
+        return ChecksummedFrame.open(
+                Octets.wrap(sealed),
+                ModelProto.MessageMeta.parser(),
+                it -> new StoredMeta(new SlimMeta(account, email, it)),
+                slimPlace(account, email));
+    }
+
+    /** Longer than that of a whole meta, so that neither opens as the other. */
+    private static long[] slimPlace(AccountId account, EmailId email) {
+        long[] whole = place(account, email);
+        return Arrays.copyOf(whole, whole.length + 1);
+    }
+
     private static long[] place(AccountId account, EmailId email) {
         UUID id = account.value();
         return new long[] {
@@ -82,15 +127,49 @@ public final class StoredMeta {
         };
     }
 
-    /** Decodes the whole meta. Can fail with {@code CORRUPTION}. */
+    /** Whether it has only the {@link MetaPart#LISTED_FIELDS} of its header. */
+    public boolean isSlim() {
+        return slim.isPresent();
+    }
+
+    /** Decodes the meta; a slim one has no header. Can fail with {@code CORRUPTION}. */
     public MessageMeta decode() {
-        return MetaCodec.decode(stored);
+        return MetaCodec.decode(only(Set.of()));
+    }
+
+    /**
+     * As {@link #decode}, but a slim meta has its listed fields as the header. Never store the
+     * result.
+     */
+    public MessageMeta decodeListed() {
+        return slim.map(it -> MetaCodec.decode(it.expanded().build())).orElseGet(this::decode);
+    }
+
+    /** Whether this is the whole meta of the same message as a slim one. */
+    public boolean completes(StoredMeta other) {
+        String sha256 =
+                HexFormat.of().formatHex(other.slim.orElseThrow().kept().getSha256().toByteArray());
+        return MetaCodec.sha256(stored).equals(sha256)
+                && parts(Set.of(MetaPart.HEADER)).header().isPresent();
+    }
+
+    /** The whole meta of a slim one. */
+    public StoredMeta withHeader(byte[] header) {
+        return of(
+                MetaCodec.decode(
+                        slim.orElseThrow()
+                                .expanded()
+                                .setHeader(ByteString.copyFrom(header))
+                                .build()));
     }
 
     /**
      * Decodes only what is needed to read the message's octets. Can fail with {@code CORRUPTION}.
      */
     public Blob blob() {
+        if (slim.isPresent()) {
+            return slim.get().blob();
+        }
         try {
             ByteString known = cut(field -> field <= ModelProto.MessageMeta.OCTETS_FIELD_NUMBER);
             var meta = ModelProto.MessageMeta.parseFrom(known);
@@ -111,6 +190,9 @@ public final class StoredMeta {
      * encoding, which costs far less than decoding and encoding.
      */
     public ByteString only(Set<MetaPart> parts) {
+        if (slim.isPresent()) {
+            return slim.get().only(parts);
+        }
         if (parts.isEmpty()) {
             return stored;
         }
@@ -149,7 +231,7 @@ public final class StoredMeta {
             case ENVELOPE -> ModelProto.MessageMeta.ENVELOPE_FIELD_NUMBER;
             case STRUCTURE -> ModelProto.MessageMeta.STRUCTURE_FIELD_NUMBER;
             case PREVIEW -> ModelProto.MessageMeta.PREVIEW_FIELD_NUMBER;
-            case HEADER ->
+            case HEADER, LISTED_FIELDS ->
                     existing.get(ModelProto.MessageMeta.HEADER_FIELD_NUMBER)
                             ? ModelProto.MessageMeta.HEADER_FIELD_NUMBER
                             : ModelProto.MessageMeta.STRUCTURE_FIELD_NUMBER;

@@ -55,6 +55,12 @@ final class CassandraLoadedRows implements LoadedRows {
             SELECT email_id FROM message_meta
             WHERE account_id = :account AND bucket IN :buckets AND email_id >= :first_id
             """;
+    private static final String SLIM_CONTENTS =
+            """
+            SELECT email_id FROM slim_meta
+            WHERE account_id = :account AND bucket IN :buckets AND email_id >= :first_id
+            """;
+
     private static final int PARTITIONS = 16;
 
     private final CqlClient client;
@@ -65,7 +71,7 @@ final class CassandraLoadedRows implements LoadedRows {
     private final PreparedStatement putEntry;
     private final PreparedStatement putHead;
     private final PreparedStatement deleteEntry;
-    private final PreparedStatement contents;
+    private final List<PreparedStatement> contents;
 
     /** The tables of accounts are changed by the two functions. */
     CassandraLoadedRows(CqlClient client, Runnable claimNames, Consumer<Deletion> recordDeletion) {
@@ -77,7 +83,7 @@ final class CassandraLoadedRows implements LoadedRows {
         putEntry = client.prepare(PUT_ENTRY);
         putHead = client.prepare(PUT_HEAD);
         deleteEntry = client.prepare(DELETE_ENTRY);
-        contents = client.prepare(CONTENTS);
+        contents = List.of(client.prepare(CONTENTS), client.prepare(SLIM_CONTENTS));
     }
 
     @Override
@@ -134,13 +140,21 @@ final class CassandraLoadedRows implements LoadedRows {
     /** Few partitions a statement, as guardrails of clusters limit them. */
     @Override
     public List<EmailId> contents(AccountId account, EmailId first, int count) {
+        return contents.stream()
+                .flatMap(it -> contents(it, account, first, count).stream())
+                .distinct()
+                .toList();
+    }
+
+    private List<EmailId> contents(
+            PreparedStatement select, AccountId account, EmailId first, int count) {
         long last = MessageMetaTable.bucket(new EmailId(first.value() + count));
         List<BoundStatement> selects =
                 LongStream.rangeClosed(MessageMetaTable.bucket(first), last)
                         .boxed()
                         .gather(Gatherers.windowFixed(PARTITIONS))
                         .map(buckets ->
-                                contents.bind()
+                                select.bind()
                                         .setUuid("account", account.value())
                                         .setList("buckets", buckets, Long.class)
                                         .setLong("first_id", first.value())

@@ -7,6 +7,7 @@ import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.NewContent;
+import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.DataSize;
@@ -14,11 +15,11 @@ import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
 import io.culver.storage.cassandra.CqlClient;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Message metas in Cassandra. A meta is on a quorum when {@link #put} returns. */
@@ -28,6 +29,8 @@ final class CassandraMessageStore implements MessageStore {
 
     private final CqlClient client;
     private final MessageMetaTable metas;
+    private final SlimMetaTable slim;
+    private final SlimMetas moves;
     private final SortKeysTable sortKeys;
     private final ThreadLinks threads;
     private final CassandraBlobStore blobs;
@@ -45,6 +48,8 @@ final class CassandraMessageStore implements MessageStore {
             Predicate<DataSize> isBesideMeta) {
         this.client = client;
         this.metas = metas;
+        this.slim = new SlimMetaTable(client);
+        this.moves = new CassandraSlimMetas(client, metas.prepareMoves(), slim.prepareMoves());
         this.sortKeys = new SortKeysTable(client);
         this.threads = new ThreadLinkTable(client);
         this.blobs = blobs;
@@ -110,7 +115,12 @@ final class CassandraMessageStore implements MessageStore {
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
-        return MetaPage.read(account, ids, BATCH, batch -> rows(account, batch));
+        return MetaPage.read(
+                account,
+                ids,
+                BATCH,
+                batch -> rows(account, batch),
+                batch -> slim.select(account, batch));
     }
 
     private Map<EmailId, byte[]> rows(AccountId account, List<EmailId> ids) {
@@ -121,7 +131,7 @@ final class CassandraMessageStore implements MessageStore {
                     .ifPresentOrElse(row -> found.put(id, row.toArray()), () -> rest.add(id));
         }
         if (!rest.isEmpty()) {
-            metas.select(account, rest).forEach((id, stored) -> found.put(id, octets(stored)));
+            found.putAll(metas.select(account, rest));
         }
         return found;
     }
@@ -131,7 +141,10 @@ final class CassandraMessageStore implements MessageStore {
         recent.deleted(new Key(account, id));
         client.row(
                 CqlClient.together(
-                        List.of(metas.deletion(account, id), sortKeys.deletion(account, id))));
+                        List.of(
+                                metas.deletion(account, id),
+                                slim.deletion(account, id),
+                                sortKeys.deletion(account, id))));
     }
 
     @Override
@@ -146,10 +159,9 @@ final class CassandraMessageStore implements MessageStore {
         sortKeys.insert(account, keys);
     }
 
-    private static byte[] octets(ByteBuffer stored) {
-        byte[] octets = new byte[stored.remaining()];
-        stored.get(octets);
-        return octets;
+    @Override
+    public Optional<SlimMetas> slimMetas() {
+        return Optional.of(moves);
     }
 
     @Override

@@ -59,9 +59,29 @@ final class MessageMetaTable {
             WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
             """;
 
+    private static final String SELECT_TIMED =
+            """
+            SELECT email_id, meta, WRITETIME(meta) AS written FROM message_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+    private static final String INSERT_TIMED =
+            """
+            INSERT INTO message_meta (account_id, bucket, email_id, meta)
+            VALUES (:account, :bucket, :email, :meta) USING TIMESTAMP :written
+            """;
+    private static final String DELETE_TIMED =
+            """
+            DELETE FROM message_meta USING TIMESTAMP :written
+            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            """;
+
     private static final int BUCKET_BITS = 8;
 
-    private static final int PAGE_ROWS = 64;
+    /**
+     * More than a partition has. Callers bound their ids, and each further page would decompress
+     * chunks again.
+     */
+    private static final int PAGE_ROWS = (1 << BUCKET_BITS) + 1;
 
     private final CqlClient client;
     private final PreparedStatement insert;
@@ -83,6 +103,14 @@ final class MessageMetaTable {
         deleteOctets = client.prepare(DELETE_OCTETS);
     }
 
+    /** The statements that move metas out of this table, and into it. */
+    CassandraSlimMetas.Table prepareMoves() {
+        return new CassandraSlimMetas.Table(
+                client.prepare(SELECT_TIMED),
+                client.prepare(INSERT_TIMED),
+                client.prepare(DELETE_TIMED));
+    }
+
     /** The statement that writes a row. */
     BoundStatement insertion(AccountId account, EmailId id, byte[] meta) {
         return of(insert, account, bucket(id))
@@ -99,10 +127,14 @@ final class MessageMetaTable {
     }
 
     /** Returns the metas that exist, with one query per partition. */
-    Map<EmailId, ByteBuffer> select(AccountId account, Collection<EmailId> ids) {
-        Map<EmailId, ByteBuffer> found = HashMap.newHashMap(ids.size());
-        for (Row row : rows(select, account, ids)) {
-            found.put(new EmailId(row.getLong("email_id")), Columns.bytes(row, "meta"));
+    Map<EmailId, byte[]> select(AccountId account, Collection<EmailId> ids) {
+        return metas(rows(select, account, ids));
+    }
+
+    static Map<EmailId, byte[]> metas(List<Row> rows) {
+        Map<EmailId, byte[]> found = HashMap.newHashMap(rows.size());
+        for (Row row : rows) {
+            found.put(new EmailId(row.getLong("email_id")), Columns.octets(row, "meta").shared());
         }
         return found;
     }
@@ -133,10 +165,7 @@ final class MessageMetaTable {
 
     private List<Row> rows(
             PreparedStatement statement, AccountId account, Collection<EmailId> ids) {
-        return client.all(
-                queries(statement, account, ids).stream()
-                        .map(query -> query.setPageSize(PAGE_ROWS))
-                        .toList());
+        return client.all(queries(statement, account, ids));
     }
 
     /** One query for each partition of these ids. */
@@ -152,6 +181,7 @@ final class MessageMetaTable {
                 .map(bucket ->
                         of(select, account, bucket.getKey())
                                 .setList("emails", bucket.getValue(), Long.class))
+                .map(query -> query.setPageSize(PAGE_ROWS))
                 .toList();
     }
 

@@ -5,25 +5,31 @@ import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.store.CallSizes;
 import io.culver.mailbox.store.MessageStore;
 import io.culver.mailbox.store.MetaPage;
+import io.culver.mailbox.store.SlimMetas;
 import io.culver.mailbox.store.ThreadLinks;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;
 import io.culver.model.Octets;
+import io.culver.storage.NeedsBucket;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Message metas in memory. */
-final class MemoryMessageStore implements MessageStore {
+final class MemoryMessageStore implements MessageStore, SlimMetas, NeedsBucket {
     private static final int BATCH = 32;
 
     private record Key(AccountId account, EmailId id) {}
 
     private final Map<Key, byte[]> metas = new ConcurrentHashMap<>();
+    private final Map<Key, byte[]> slim = new ConcurrentHashMap<>();
     private final Map<Key, Octets> sortKeys = new ConcurrentHashMap<>();
     private final ThreadLinks threads = new MemoryThreadLinks();
+    private volatile boolean isMarked;
 
     @Override
     public void put(AccountId account, EmailId id, MessageMeta meta) {
@@ -34,13 +40,19 @@ final class MemoryMessageStore implements MessageStore {
     @Override
     public MetaPage get(AccountId account, List<EmailId> ids) {
         CallSizes.checkIds(ids);
-        return MetaPage.read(account, ids, BATCH, batch -> rows(account, batch));
+        return MetaPage.read(
+                account,
+                ids,
+                BATCH,
+                batch -> rows(metas, account, batch),
+                batch -> rows(slim, account, batch));
     }
 
-    private Map<EmailId, byte[]> rows(AccountId account, List<EmailId> ids) {
+    private static Map<EmailId, byte[]> rows(
+            Map<Key, byte[]> table, AccountId account, List<EmailId> ids) {
         Map<EmailId, byte[]> found = HashMap.newHashMap(ids.size());
         for (EmailId id : ids) {
-            byte[] meta = metas.get(new Key(account, id));
+            byte[] meta = table.get(new Key(account, id));
             if (meta != null) {
                 found.put(id, meta);
             }
@@ -49,7 +61,8 @@ final class MemoryMessageStore implements MessageStore {
     }
 
     @Override
-    public void delete(AccountId account, EmailId id) {
+    public synchronized void delete(AccountId account, EmailId id) {
+        slim.remove(new Key(account, id));
         metas.remove(new Key(account, id));
         sortKeys.remove(new Key(account, id));
     }
@@ -76,5 +89,50 @@ final class MemoryMessageStore implements MessageStore {
     @Override
     public ThreadLinks threads() {
         return threads;
+    }
+
+    @Override
+    public Optional<SlimMetas> slimMetas() {
+        return Optional.of(this);
+    }
+
+    @Override
+    public synchronized void slim(AccountId account, Collection<EmailId> emails) {
+        for (EmailId email : emails) {
+            var key = new Key(account, email);
+            Optional<byte[]> row =
+                    Optional.ofNullable(metas.get(key))
+                            .flatMap(it -> StoredMeta.slimmed(account, email, it));
+            if (row.isPresent()) {
+                slim.put(key, row.get());
+                metas.remove(key);
+            }
+        }
+    }
+
+    @Override
+    public synchronized void makeWhole(AccountId account, Map<EmailId, Octets> sealed) {
+        sealed.forEach((email, row) -> {
+            var key = new Key(account, email);
+            if (slim.containsKey(key)) {
+                metas.put(key, row.toArray());
+                slim.remove(key);
+            }
+        });
+    }
+
+    @Override
+    public NeedsBucket mark() {
+        return this;
+    }
+
+    @Override
+    public boolean isSet() {
+        return isMarked;
+    }
+
+    @Override
+    public void set(boolean isNeeded) {
+        isMarked = isNeeded;
     }
 }

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.ContentBlob;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.ingest.BlobReader;
-import io.culver.mailbox.ingest.ContentBlob;
 import io.culver.mailbox.ingest.ContentWriter;
 import io.culver.mailbox.ingest.PendingWrites;
 import io.culver.mailbox.store.MetaPage;

@@ -1,0 +1,70 @@
+package io.culver.mailbox.store.cassandra;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.storage.cassandra.CqlClient;
+import java.util.Collection;
+import java.util.Map;
+
+/**
+ * Table {@code slim_meta}: the slim metas of old mail, in the partitions of {@link
+ * MessageMetaTable}. All statements at LOCAL_QUORUM.
+ */
+final class SlimMetaTable {
+    private static final String SELECT =
+            """
+            SELECT email_id, meta FROM slim_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+    private static final String DELETE =
+            """
+            DELETE FROM slim_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            """;
+    private static final String SELECT_TIMED =
+            """
+            SELECT email_id, meta, WRITETIME(meta) AS written FROM slim_meta
+            WHERE account_id = :account AND bucket = :bucket AND email_id IN :emails
+            """;
+    private static final String INSERT_TIMED =
+            """
+            INSERT INTO slim_meta (account_id, bucket, email_id, meta)
+            VALUES (:account, :bucket, :email, :meta) USING TIMESTAMP :written
+            """;
+    private static final String DELETE_TIMED =
+            """
+            DELETE FROM slim_meta USING TIMESTAMP :written
+            WHERE account_id = :account AND bucket = :bucket AND email_id = :email
+            """;
+
+    private final CqlClient client;
+    private final PreparedStatement select;
+    private final PreparedStatement delete;
+
+    SlimMetaTable(CqlClient client) {
+        this.client = client;
+        select = client.prepare(SELECT);
+        delete = client.prepare(DELETE);
+    }
+
+    /** The statements that move metas out of this table, and into it. */
+    CassandraSlimMetas.Table prepareMoves() {
+        return new CassandraSlimMetas.Table(
+                client.prepare(SELECT_TIMED),
+                client.prepare(INSERT_TIMED),
+                client.prepare(DELETE_TIMED));
+    }
+
+    /** Returns the metas that exist, with one query per partition. */
+    Map<EmailId, byte[]> select(AccountId account, Collection<EmailId> ids) {
+        return MessageMetaTable.metas(client.all(MessageMetaTable.queries(select, account, ids)));
+    }
+
+    /** The statement that deletes a row, for a batch with that of {@link MessageMetaTable}. */
+    BoundStatement deletion(AccountId account, EmailId id) {
+        return MessageMetaTable.of(delete, account, MessageMetaTable.bucket(id))
+                .setLong("email", id.value());
+    }
+}
