@@ -40,14 +40,20 @@ public record StormMail(String token) {
         return topic(token.hashCode());
     }
 
+    /** Has a field that slim metas lack. */
+    private String header() {
+        return "X-Storm: 1\r\nFrom: storm@example.org\r\nTo: shore@example.org\r\nSubject: %s\r\nMessage-ID: <%s@example.org>\r\n\r\n"
+                .formatted(token, token);
+    }
+
+    /** Represents the message's header in a history. */
+    public String headerDigest() {
+        return digest(header().getBytes(StandardCharsets.US_ASCII));
+    }
+
     /** The whole message: a few hundred to a few thousand octets. */
     public byte[] octets() {
-        var text = new StringBuilder();
-        text.append("From: storm@example.org\r\nTo: shore@example.org\r\nSubject: ")
-                .append(token)
-                .append("\r\nMessage-ID: <")
-                .append(token)
-                .append("@example.org>\r\n\r\n");
+        var text = new StringBuilder(header());
         int lines = 1 + Math.floorMod(token.hashCode(), LINES);
         for (int i = 0; i < lines; i++) {
             text.append(token).append(" saw the ").append(topic()).append("\r\n");

@@ -43,6 +43,7 @@ final class ImmutableBinding implements Invariant {
         boolean isRight =
                 switch (name) {
                     case "BODY[]" -> value.equals(mail.digest());
+                    case "BODY[HEADER]" -> value.equals(mail.headerDigest());
                     case "RFC822.SIZE" -> value.equals(Integer.toString(mail.octets().length));
                     case "ENVELOPE" -> StormMail.ofEnvelope(value).filter(mail::equals).isPresent();
                     default -> true;

@@ -99,10 +99,11 @@ final class StormBuckets implements AutoCloseable {
      * After the load: moves the rest, reads all mail, and waits until the buckets have only named
      * objects.
      *
+     * @param slims whether the store slims the metas of old mail
      * @return what was found
      * @throws IOException if mail is lost, wrong or has not moved, or unnamed objects stay
      */
-    String finish(AdministrationClient administration, int users)
+    String finish(AdministrationClient administration, int users, boolean slims)
             throws IOException, InterruptedException {
         movers.shutdownNow();
         var operations = new OperationsClient(administration.channel());
@@ -132,12 +133,14 @@ final class StormBuckets implements AutoCloseable {
                                             .filter(name -> name.contains("/"))
                                             .count())
                             .toList();
+            long slim = shown.slim().orElse(0L);
             if (moved > 0
+                    && slim == (slims ? moved : 0)
                     && moved == shown.mail().stream().mapToLong(ShowObjects.Mail::messages).sum()
                     && objects.stream().allMatch(it -> it == shown.objects())
                     && shown.lost() == 0) {
-                return "Buckets: all %s messages in %s objects, 0 lost or wrong, 0 unnamed objects; faults %s"
-                        .formatted(moved, shown.objects(), injected());
+                return "Buckets: all %s messages in %s objects, 0 lost or wrong, 0 unnamed objects; %s slim metas; faults %s"
+                        .formatted(moved, shown.objects(), slim, injected());
             }
             if (System.nanoTime() > end) {
                 throw new IOException(

@@ -328,7 +328,7 @@ public final class StormCluster implements AutoCloseable {
             return Optional.empty();
         }
         try (AdministrationClient client = administration()) {
-            return Optional.of(buckets.get().finish(client, users));
+            return Optional.of(buckets.get().finish(client, users, !setting.isEmbedded()));
         }
     }
 

@@ -16,9 +16,9 @@ final class StormClient {
             List.of("\\Seen", "\\Flagged", "\\Answered", "\\Draft");
     private static final List<String> ITEMS =
             List.of(
-                    "(UID BODY.PEEK[])",
+                    "(UID BODY.PEEK[] BODY.PEEK[HEADER])",
                     "(UID FLAGS)",
-                    "(UID RFC822.SIZE INTERNALDATE ENVELOPE BODYSTRUCTURE EMAILID THREADID)");
+                    "(UID RFC822.SIZE INTERNALDATE ENVELOPE BODYSTRUCTURE EMAILID THREADID BODY.PEEK[HEADER.FIELDS (SUBJECT)])");
     private static final int MANY_MESSAGES = 30; // half of the surplus is expunged at once
     private static final int HUNDRED = 100;
 

@@ -42,6 +42,7 @@ public record ShowObjects(
      * @param octets their size
      * @param lost parcels that a bucket lacks
      * @param warnings of buckets that can be used
+     * @param slim the messages whose whole headers are in the bucket only, if there are any
      */
     public record Shown(
             List<String> buckets,
@@ -54,7 +55,8 @@ public record ShowObjects(
             long objects,
             long octets,
             long lost,
-            List<String> warnings) {}
+            List<String> warnings,
+            Optional<Long> slim) {}
 
     /** The messages in one place, and their size before compression. */
     public record Mail(LocationCounts.Place place, long messages, long octets) {}
@@ -92,7 +94,8 @@ public record ShowObjects(
                 all.applyAsLong(locationCounts.objects()),
                 all.applyAsLong(locationCounts.octets()),
                 locationCounts.doubted(),
-                state.warnings());
+                state.warnings(),
+                Optional.of(all.applyAsLong(locationCounts.slim())).filter(it -> it > 0));
     }
 
     @Override
@@ -119,6 +122,7 @@ public record ShowObjects(
                         out.line(
                                 "%s: %d messages, %.1f MiB",
                                 text(it.place()), it.messages(), (double) it.octets() / MEBIBYTE));
+        result.slim().ifPresent(it -> out.line("with slim metas: %d messages", it));
         out.line(
                 "parcels: %d objects, %.1f MiB",
                 result.objects(), (double) result.octets() / MEBIBYTE);

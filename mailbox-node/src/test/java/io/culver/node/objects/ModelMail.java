@@ -53,6 +53,7 @@ final class ModelMail implements MoverPorts {
     final Set<EmailId> damaged = new HashSet<>();
     final Set<UUID> indexFiles = new HashSet<>();
     long nextEmail = 1;
+    String rareValue = "1";
     BooleanSupplier hasEarlierNodes = () -> false;
     BooleanSupplier maySlim = () -> true;
 
@@ -66,7 +67,7 @@ final class ModelMail implements MoverPorts {
     EmailId add(Store store, byte[] body, Instant now) {
         var email = new EmailId(nextEmail++);
         byte[] header =
-                ("Subject: " + email.value() + " " + now + "\r\nX-Rare: 1\r\n\r\n")
+                ("Subject: " + email.value() + " " + now + "\r\nX-Rare: " + rareValue + "\r\n\r\n")
                         .getBytes(StandardCharsets.US_ASCII);
         ByteBuffer octets = ByteBuffer.allocate(header.length + body.length).put(header).put(body);
         var size = new DataSize(octets.capacity());

@@ -20,6 +20,7 @@ public final class LocationCounts {
     private long objects;
     private long octets;
     private long doubted;
+    private long slim;
     private long accounts;
 
     /** Where the octets of a message in a mailbox are. */
@@ -67,6 +68,9 @@ public final class LocationCounts {
                                     it,
                                     place,
                                     (one, other) -> Collections.max(List.of(one, other))));
+            if (parcel.stage() == Parcel.Stage.SLIM) {
+                slim += parcel.emails().stream().filter(contentAges::contains).count();
+            }
             objects += parcel.last(account).lastChunks().size();
             octets += parcel.octets();
             doubted += parcel.stage().isInstalled() && parcel.copies() == 0 ? 1 : 0;
@@ -85,6 +89,11 @@ public final class LocationCounts {
 
     public Amount in(Place place) {
         return places.getOrDefault(place, new Amount(0, 0));
+    }
+
+    /** The messages in mailboxes whose metas are slim. */
+    public long slim() {
+        return slim;
     }
 
     /** The objects of the parcels that labels name. */

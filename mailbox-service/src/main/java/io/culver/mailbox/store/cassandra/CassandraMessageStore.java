@@ -24,8 +24,11 @@ import java.util.function.Predicate;
 
 /** Message metas in Cassandra. A meta is on a quorum when {@link #put} returns. */
 final class CassandraMessageStore implements MessageStore {
-    /** Rows per read. With more, large metas of hostile messages could take too much memory. */
-    private static final int BATCH = 128;
+    /**
+     * Rows per read. The metas of as many hostile messages just fit into the driver's largest
+     * frame.
+     */
+    private static final int BATCH = 80;
 
     private final CqlClient client;
     private final MessageMetaTable metas;

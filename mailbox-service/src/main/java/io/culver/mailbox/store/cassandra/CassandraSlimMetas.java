@@ -69,7 +69,7 @@ record CassandraSlimMetas(CqlClient client, Table whole, Table slim) implements 
                 (email, _) -> Optional.ofNullable(sealed.get(email)));
     }
 
-    private void move(
+    void move(
             AccountId account,
             Collection<EmailId> emails,
             Table from,

@@ -92,4 +92,17 @@ class CassandraStoreIT extends StoreContracts {
             return new ReadElsewhere.Blobs(store.blobs(), other.blobs());
         }
     }
+
+    @Nested
+    class Slim extends InterruptedMovesContract {
+        @Override
+        protected MessageStore writer() {
+            return store.messages();
+        }
+
+        @Override
+        protected MessageStore reader() {
+            return other.messages();
+        }
+    }
 }
