@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The header fields that mail programs request for their lists of messages. Old mail keeps these in
- * the store (ADR 0087).
+ * the store (ADR 0089).
  *
  * <p>No name can ever be added: stored rows lack its field, and would be taken to say that the
  * message has none.

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 
 /**
- * Replaces metas by slim ones, and back (ADR 0087). Readers find one of the two at any time, also
+ * Replaces metas by slim ones, and back (ADR 0089). Readers find one of the two at any time, also
  * after a failure. Neither step brings back a meta that is deleted meanwhile.
  */
 public interface SlimMetas {

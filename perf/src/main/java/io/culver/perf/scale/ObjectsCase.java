@@ -241,6 +241,7 @@ final class ObjectsCase {
                 for (String table :
                         List.of(
                                 "message_meta",
+                                "slim_meta",
                                 "blob_chunk",
                                 "sort_keys",
                                 "parcel",

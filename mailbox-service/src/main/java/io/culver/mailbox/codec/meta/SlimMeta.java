@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * What the store keeps of the meta of old mail: the {@link ListedFields} instead of the header, and
- * nothing that can be computed again (ADR 0087).
+ * nothing that can be computed again (ADR 0089).
  *
  * @param kept lacks both texts; has the blob's id and the envelope only if they differ from the
  *     computed ones
