@@ -54,23 +54,12 @@ record Content(
     /** The same for all, without their sealed metas. */
     static Map<EmailId, Content> all(MessageStore metas, AccountId account, List<EmailId> emails) {
         Map<EmailId, Content> all = new LinkedHashMap<>();
-        forEach(
-                metas,
-                account,
-                emails,
-                it ->
-                        all.put(
-                                        it.email,
-                                        new Content(
-                                                it.email,
-                                                it.blob,
-                                                it.sha256,
-                                                it.digest,
-                                                it.hasHeader,
-                                                it.isSlim,
-                                                Octets.EMPTY))
-                                == null);
+        forEach(metas, account, emails, it -> all.put(it.email, it.withoutMeta()) == null);
         return all;
+    }
+
+    private Content withoutMeta() {
+        return new Content(email, blob, sha256, digest, hasHeader, isSlim, Octets.EMPTY);
     }
 
     /** Whether a content has a meta, even a damaged one. */
