@@ -48,8 +48,7 @@ final class RoleSimulation {
         NONE,
         /** Each site knows only of its own promotion. */
         NOT_INHERITED,
-        /** A standby believes in a rescue before it has the rescued mail. */
-        DONE_BEFORE_SHIPPED,
+
         /** A rescue ends although it has failed. */
         FAILED_COUNTS_AS_DONE,
         /** A former primary is called only where it was. */
@@ -170,26 +169,12 @@ final class RoleSimulation {
                     }
                     Optional<Object> result = call.get();
                     disturb();
-                    return name.equals("Primary.formerPrimaries")
-                            ? result.map(it -> mutated((List<?>) it))
-                            : result;
+                    boolean isDropped =
+                            mutant == Mutant.NOT_INHERITED
+                                    && name.equals("Primary.formerPrimaries");
+                    return isDropped ? Optional.of(List.of()) : result;
                 };
         return place;
-    }
-
-    private List<?> mutated(List<?> formers) {
-        if (mutant == Mutant.DONE_BEFORE_SHIPPED) {
-            return formers.stream()
-                    .map(FormerPrimary.class::cast)
-                    .map(RoleSimulation::datedBack)
-                    .toList();
-        }
-        return mutant == Mutant.NOT_INHERITED ? List.of() : formers;
-    }
-
-    private static FormerPrimary datedBack(FormerPrimary it) {
-        return it.with(FormerPrimary.Standing.DUE, Instant.EPOCH)
-                .with(it.standing(), Instant.EPOCH);
     }
 
     private void disturb() {

@@ -109,6 +109,19 @@ class SiteCommandsTest {
     }
 
     @Test
+    void aStandbyBelievesInARescueOnceItHasTheMail() {
+        force(second, false);
+        follow(third, second);
+        assertEquals(List.of(), second.rescue());
+        clock.advance(Duration.ofSeconds(1));
+        new FormerSites(third.node).exchange();
+        assertEquals(List.of(first.fingerprint()), due(third));
+        third.pass();
+        new FormerSites(third.node).exchange();
+        assertEquals(List.of(), due(third));
+    }
+
+    @Test
     void aRescueThatWasOnlyBegunStaysDue() {
         force(second, false);
         var _ = new FormerSites(second.node).open(Optional.empty(), Optional.empty());
