@@ -64,7 +64,7 @@ final class MessageMutants {
                 Mutant.ofRequest(
                                 "acknowledges STORE without storing",
                                 MessagesGrpc.getStoreMethod(),
-                                (_, store) -> Optional.of(store.toBuilder().clearUids().build()),
+                                (_, store) -> Optional.of(alone(store).clearUids().build()),
                                 "I7")
                         .every(3));
     }
@@ -170,7 +170,7 @@ final class MessageMutants {
                                 MessagesGrpc.getStoreMethod(),
                                 (_, store) ->
                                         Optional.of(
-                                                store.toBuilder()
+                                                alone(store)
                                                         .setUids(withoutFirst(store.getUids()))
                                                         .build()),
                                 "I7")
@@ -319,6 +319,11 @@ final class MessageMutants {
             Thread.currentThread().interrupt();
         }
         return Optional.of(response);
+    }
+
+    /** The front end then fetches the rows of all messages that the client has named. */
+    private static StoreRequest.Builder alone(StoreRequest store) {
+        return store.toBuilder().clearRows().clearCatchUp();
     }
 
     private static StoreRequest overwriting(StoreRequest store) {

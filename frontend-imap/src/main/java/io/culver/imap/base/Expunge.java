@@ -43,7 +43,7 @@ final class Expunge implements Command.Selected<Expunge.Request> {
                         .map(messages -> resolve(messages, selected, out))
                         .orElseGet(() -> selected.view().span());
         if (!uids.isEmpty()) {
-            ExpungeResult result = selected.mailbox().expunge(uids);
+            ExpungeResult result = selected.mailbox().expunge(uids, selected.announcesAfter());
             selected.view().expunge(result.expunged(), out);
             return selected.expunged(result.expunged(), "EXPUNGE completed");
         }

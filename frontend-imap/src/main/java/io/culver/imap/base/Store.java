@@ -15,6 +15,8 @@ import io.culver.imap.protocol.ResponseCode;
 import io.culver.imap.protocol.Signature;
 import io.culver.imap.protocol.State;
 import io.culver.imap.protocol.StoreModifier;
+import io.culver.imap.store.AfterStore;
+import io.culver.imap.store.OpenMailbox;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.imap.wire.MessageSet;
 import io.culver.model.Flag;
@@ -122,17 +124,22 @@ final class Store implements Command.Selected<Store.Request> {
     private static Reply store(
             Request request, UidSet uids, State.Selected selected, Responder out) {
         MailboxView view = selected.view();
-        StoreResult result =
-                selected.mailbox().store(uids, request.change(), request.unchangedSince());
+        AfterStore.Rows shown = shownRows(request, selected);
+        var next = new AfterStore(shown, selected.announcesAfter(), request.isSilent());
+        OpenMailbox.Stored stored =
+                selected.mailbox().store(uids, request.change(), request.unchangedSince(), next);
+        StoreResult result = stored.result();
         if (!result.changed().isEmpty() && !(request.change() instanceof FlagChange.Remove)) {
             // The mailbox is not read-only, or STORE would have been refused.
             view.keywords().add(request.change().flags(), selected.rights(), out);
         }
         var responses = new StoreResponses(request.isSilent(), result, selected, out);
-        boolean coversAll = !request.isSilent() || request.unchangedSince().isPresent();
-        boolean hasResponses = coversAll || selected.session().responseOptions().showsModSeqs();
+        stored.rows().ifPresent(responses::send);
+        UidSet shownUids = shown == AfterStore.Rows.ALL ? uids : result.changed();
         boolean areSent =
-                !hasResponses || send(coversAll ? uids : result.changed(), responses, selected);
+                shown == AfterStore.Rows.NONE
+                        || stored.rows().isPresent()
+                        || send(shownUids, responses, selected);
         if (areSent) {
             markAnnounced(request, result, view);
         }
@@ -145,6 +152,16 @@ final class Store implements Command.Selected<Store.Request> {
         return request.isUid() || !areSent || responses.count() == view.count(uids)
                 ? Reply.ok(code, "Conditional STORE failed")
                 : Reply.no(code, "Conditional STORE failed; some messages no longer exist");
+    }
+
+    /** The messages that get a FETCH response. RFC 7162 §3.1.3 */
+    private static AfterStore.Rows shownRows(Request request, State.Selected selected) {
+        if (!request.isSilent() || request.unchangedSince().isPresent()) {
+            return AfterStore.Rows.ALL;
+        }
+        return selected.session().responseOptions().showsModSeqs()
+                ? AfterStore.Rows.CHANGED
+                : AfterStore.Rows.NONE;
     }
 
     /**

@@ -10,6 +10,7 @@ import io.culver.imap.store.Subscription;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
 import io.culver.model.AccountNews;
+import io.culver.model.AccountUse;
 import io.culver.model.AnnotationName;
 import io.culver.model.GroupName;
 import io.culver.model.ListedMailbox;
@@ -38,6 +39,7 @@ import io.culver.proto.QuotaCodec;
 import io.culver.proto.SearchCodec;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.AppendRequest;
+import io.culver.proto.mailbox.v1.CatchUp;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DeleteRequest;
 import io.culver.proto.mailbox.v1.MessagesGrpc;
@@ -46,6 +48,7 @@ import io.culver.proto.mailbox.v1.OpenResponse;
 import io.culver.proto.mailbox.v1.QuotaRequest;
 import io.culver.proto.mailbox.v1.RenameRequest;
 import io.culver.proto.mailbox.v1.SearchMailboxesRequest;
+import io.culver.proto.mailbox.v1.SinceResponse;
 import io.culver.proto.mailbox.v1.StatusRequest;
 import io.culver.proto.mailbox.v1.SubscribeRequest;
 import io.grpc.Channel;
@@ -102,6 +105,10 @@ final class GrpcAccount implements Account {
     @Override
     public AccountId id() {
         return view.use().account();
+    }
+
+    AccountUse use() {
+        return view.use();
     }
 
     GrpcListing listing() {
@@ -295,13 +302,18 @@ final class GrpcAccount implements Account {
 
     @Override
     public AppendSession append(MailboxName target) {
+        return append(target, Optional.empty(), _ -> {});
+    }
+
+    AppendSession append(
+            MailboxName target, Optional<CatchUp> catchUp, Consumer<SinceResponse> onChanges) {
         var start =
                 AppendRequest.Start.newBuilder()
                         .setAccountId(account.id())
                         .setOpId(IdCodec.encode(calls.nextOpId()))
-                        .setMailbox(view.toStored(target).value())
-                        .build();
-        return new GrpcAppend(id(), calls.append(account.channel(), start));
+                        .setMailbox(view.toStored(target).value());
+        catchUp.ifPresent(start::setCatchUp);
+        return new GrpcAppend(id(), calls.append(account.channel(), start.build()), onChanges);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.culver.imap.grpc;
 
 import io.culver.imap.store.Account;
+import io.culver.imap.store.AfterStore;
 import io.culver.imap.store.AppendSession;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.ContentRange;
@@ -22,7 +23,6 @@ import io.culver.model.SearchCriteria;
 import io.culver.model.SearchResult;
 import io.culver.model.SortOrder;
 import io.culver.model.SortResult;
-import io.culver.model.StoreResult;
 import io.culver.model.ThreadAlgorithm;
 import io.culver.model.ThreadMember;
 import io.culver.model.Uid;
@@ -34,6 +34,7 @@ import io.culver.proto.MailboxCodec;
 import io.culver.proto.UidSetCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
+import io.culver.proto.mailbox.v1.CatchUp;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.ChangesGrpc.ChangesBlockingStub;
 import io.culver.proto.mailbox.v1.OpenResponse;
@@ -69,6 +70,9 @@ final class GrpcMailbox implements OpenMailbox {
      * too.
      */
     private ModSeq seen;
+
+    /** The changes that came with a response, until the end of its command. */
+    private Optional<SinceResponse> attached = Optional.empty();
 
     /**
      * Opens the mailbox in the state of the response.
@@ -157,7 +161,27 @@ final class GrpcMailbox implements OpenMailbox {
                         .setAtLeast(atLeast.value())
                         .setClaimRecent(claimsRecent)
                         .build();
-        SinceResponse response = service.calls().read(() -> changesStub().since(request));
+        return decode(service.calls().read(() -> changesStub().since(request)));
+    }
+
+    private Optional<CatchUp> catchUp(Optional<ModSeq> since) {
+        var request =
+                CatchUp.newBuilder().setMailboxId(mailbox.value()).setClaimRecent(claimsRecent);
+        return since.map(it -> request.setSince(it.value()).build());
+    }
+
+    private void attach(SinceResponse response) {
+        attached = Optional.of(response).filter(SinceResponse::hasDelta);
+    }
+
+    @Override
+    public Optional<MailboxDelta> takeAttachedChanges() {
+        Optional<SinceResponse> taken = attached;
+        attached = Optional.empty();
+        return taken.map(it -> advance(decode(it)));
+    }
+
+    private static SharedChanges.Update decode(SinceResponse response) {
         return new SharedChanges.Update(
                 DeltaCodec.decode(response.getDelta()), AclCodec.rights(response.getRights()));
     }
@@ -220,13 +244,22 @@ final class GrpcMailbox implements OpenMailbox {
     }
 
     @Override
-    public StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince) {
-        return writes().store(uids, change, unchangedSince);
+    public Stored store(
+            UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince, AfterStore next) {
+        return writes().store(uids, change, unchangedSince, next, catchUp(next.since()));
     }
 
     @Override
-    public ExpungeResult expunge(UidSet uids) {
-        return writes().expunge(uids);
+    public ExpungeResult expunge(UidSet uids, Optional<ModSeq> since) {
+        return writes().expunge(uids, catchUp(since));
+    }
+
+    @Override
+    public AppendSession append(MailboxName target, Optional<ModSeq> since) {
+        GrpcAccount other = accounts.apply(target);
+        return other.use().equals(view.use())
+                ? other.append(target, catchUp(since), this::attach)
+                : other.append(target);
     }
 
     @Override
@@ -288,7 +321,7 @@ final class GrpcMailbox implements OpenMailbox {
     }
 
     private GrpcMessageWrites writes() {
-        return new GrpcMessageWrites(service, mailbox, this::advance);
+        return new GrpcMessageWrites(service, mailbox, this::advance, this::attach);
     }
 
     private ChangesBlockingStub changesStub() {

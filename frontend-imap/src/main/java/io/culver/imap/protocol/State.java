@@ -3,8 +3,10 @@ package io.culver.imap.protocol;
 import io.culver.imap.store.Account;
 import io.culver.imap.store.OpenMailbox;
 import io.culver.model.MailboxId;
+import io.culver.model.ModSeq;
 import io.culver.model.Rights;
 import io.culver.model.UidSet;
+import java.util.Optional;
 
 /** The state of a session, and the objects that commands can use in it. RFC 9051 §3 */
 public sealed interface State {
@@ -44,6 +46,18 @@ public sealed interface State {
             return session.responseOptions().showsModSeqs() && !uids.isEmpty()
                     ? Reply.ok(new HighestModSeq(view.sync()::highest), text)
                     : Reply.ok(text);
+        }
+
+        /**
+         * The change after which the end of this command will announce all others. Absent if it
+         * announces none, or must leave out an earlier silent STORE.
+         */
+        public Optional<ModSeq> announcesAfter() {
+            SyncState sync = view.sync();
+            return session.notifications().includesMessages()
+                            && sync.ownChange().equals(ModSeq.ZERO)
+                    ? Optional.of(sync.announced())
+                    : Optional.empty();
         }
 
         /** The user's rights, of which EXAMINE leaves none. */

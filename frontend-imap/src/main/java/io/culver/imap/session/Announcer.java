@@ -15,6 +15,8 @@ import io.culver.model.Uid;
 import io.culver.model.UidSet;
 import io.culver.proto.log.ChangeLine;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Announces the changes to the selected mailbox. RFC 9051 §5.2, §7.5.1 */
 final class Announcer {
@@ -34,25 +36,43 @@ final class Announcer {
         if (!selected.session().notifications().includesMessages()) {
             return true;
         }
-        if (refreshes || view.sync().isBehind()) {
-            ModSeq before = view.sync().announced();
-            Rights rights = selected.rights();
-            switch (changes(selected.mailbox(), view, refreshes)) {
-                case MailboxDelta.Changed changed -> send(changed, selected, out);
-                case MailboxDelta.Reset reset -> send(difference(reset, view), selected, out);
-                case MailboxDelta.Gone() -> {
-                    return false;
-                }
-            }
-            view.keywords().changeRights(rights, selected.rights(), out);
-            if (view.sync().announced().isAfter(before)) {
-                view.searches().update(selected, out);
-                ChangeLine.of(selected.mailbox().account().id(), view.sync().announced())
-                        .log("Client is up to date in its selected mailbox");
-            }
+        OpenMailbox mailbox = selected.mailbox();
+        // Also if later changes are known: only these have the session's claim of \Recent.
+        if (!apply(mailbox::takeAttachedChanges, selected, out)) {
+            return false;
+        }
+        if ((refreshes || view.sync().isBehind())
+                && !apply(() -> Optional.of(changes(mailbox, view, refreshes)), selected, out)) {
+            return false;
         }
         if (mayExpunge) {
             view.expungeHeld(out);
+        }
+        return true;
+    }
+
+    /** Reads changes, which may change the rights, and sends them. False if the mailbox is gone. */
+    private static boolean apply(
+            Supplier<Optional<MailboxDelta>> read, State.Selected selected, Responder out) {
+        MailboxView view = selected.view();
+        ModSeq before = view.sync().announced();
+        Rights rights = selected.rights();
+        Optional<MailboxDelta> delta = read.get();
+        if (delta.isEmpty()) {
+            return true;
+        }
+        switch (delta.get()) {
+            case MailboxDelta.Changed changed -> send(changed, selected, out);
+            case MailboxDelta.Reset reset -> send(difference(reset, view), selected, out);
+            case MailboxDelta.Gone() -> {
+                return false;
+            }
+        }
+        view.keywords().changeRights(rights, selected.rights(), out);
+        if (view.sync().announced().isAfter(before)) {
+            view.searches().update(selected, out);
+            ChangeLine.of(selected.mailbox().account().id(), view.sync().announced())
+                    .log("Client is up to date in its selected mailbox");
         }
         return true;
     }

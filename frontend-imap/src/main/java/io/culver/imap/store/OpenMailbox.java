@@ -119,10 +119,42 @@ public interface OpenMailbox {
      *
      * @param unchangedSince excludes messages that changed after this mod-sequence. RFC 7162 §3.1.3
      */
-    StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince);
+    default StoreResult store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince) {
+        return store(uids, change, unchangedSince, AfterStore.NOTHING).result();
+    }
+
+    /** The same, for a caller that reads rows or changes next. */
+    Stored store(UidSet uids, FlagChange change, Optional<ModSeq> unchangedSince, AfterStore next);
+
+    /**
+     * The result of a STORE.
+     *
+     * @param rows all that were requested; absent if the caller must read them itself
+     */
+    record Stored(StoreResult result, Optional<MessageRows> rows) {}
 
     /** Removes those of the messages that have \Deleted. */
-    ExpungeResult expunge(UidSet uids);
+    default ExpungeResult expunge(UidSet uids) {
+        return expunge(uids, Optional.empty());
+    }
+
+    /**
+     * The same, for a caller that reads changes next.
+     *
+     * @param since requests the changes after it. The caller must then {@link #takeAttachedChanges}
+     *     before it reads others
+     */
+    ExpungeResult expunge(UidSet uids, Optional<ModSeq> since);
+
+    /**
+     * As {@link Account#append}, to any mailbox of the user.
+     *
+     * @param since as in {@link #expunge(UidSet, Optional)}
+     */
+    AppendSession append(MailboxName target, Optional<ModSeq> since);
+
+    /** The changes that came with the result of the last change, if any did. Returns them once. */
+    Optional<MailboxDelta> takeAttachedChanges();
 
     /**
      * Removes messages in one change, whatever flags they have. Only in the user's own account.

@@ -88,6 +88,7 @@ public final class ServedNode implements AutoCloseable {
     private final Watches watches = new Watches();
     private final Holding holding = new Holding();
     private final LostResponses cuts = new LostResponses();
+    private final ReceivedCalls calls = new ReceivedCalls();
     private MailboxService service;
     private Server server;
 
@@ -146,6 +147,7 @@ public final class ServedNode implements AutoCloseable {
                     .intercept(watches)
                     .intercept(holding)
                     .intercept(cuts)
+                    .intercept(calls)
                     .build()
                     .start();
         } catch (IOException e) {
@@ -173,6 +175,10 @@ public final class ServedNode implements AutoCloseable {
     /** Returns the interceptor that loses responses. */
     public LostResponses cuts() {
         return cuts;
+    }
+
+    public ReceivedCalls calls() {
+        return calls;
     }
 
     /** The store, to delay reads. */

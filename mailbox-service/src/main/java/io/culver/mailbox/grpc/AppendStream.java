@@ -40,6 +40,7 @@ final class AppendStream implements StreamObserver<AppendRequest> {
     /** Null before the first message begins, and after a failure. */
     private @Nullable Upload upload;
 
+    private AppendRequest.Start first = AppendRequest.Start.getDefaultInstance();
     private boolean isOver;
 
     AppendStream(
@@ -97,6 +98,7 @@ final class AppendStream implements StreamObserver<AppendRequest> {
             }
             current = begin(start);
             upload = current;
+            first = start;
         }
         Optional<InternalDate> internalDate =
                 start.hasInternalDate()
@@ -161,7 +163,11 @@ final class AppendStream implements StreamObserver<AppendRequest> {
         try {
             AppendResult appended = upload().commit();
             isOver = true;
-            Unary.answer(response, ResultCodec.encode(appended));
+            var answer = ResultCodec.encode(appended).toBuilder();
+            new AttachedReads(access, first.getAccountId(), appended.modSeq())
+                    .changes(first.getCatchUp())
+                    .ifPresent(answer::setChanges);
+            Unary.answer(response, answer.build());
         } catch (RuntimeException e) {
             abort();
             response.onError(e);

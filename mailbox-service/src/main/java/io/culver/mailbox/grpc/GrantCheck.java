@@ -35,8 +35,8 @@ import java.util.function.Consumer;
 
 /**
  * Refuses calls of a front end for accounts for which it has no grant. Processes that deliver mail
- * need no grant, but may not replace messages. Calls without TLS pass, as do those of other roles,
- * whose methods are limited by {@link io.culver.proto.trust.MethodCallers}.
+ * need no grant, but may not read or replace messages. Calls without TLS pass, as do those of other
+ * roles, whose methods are limited by {@link io.culver.proto.trust.MethodCallers}.
  */
 public final class GrantCheck implements ServerInterceptor {
     /** What front ends may call without a grant: the methods that they need before a login. */
@@ -97,6 +97,9 @@ public final class GrantCheck implements ServerInterceptor {
     private void checkDelivery(ServerCall<?, ?> call, String process, Message request) {
         if (request instanceof AppendRequest append && append.getStart().hasReplaced()) {
             throw refused(call, process, "delivery that replaces a message");
+        }
+        if (request instanceof AppendRequest append && append.getStart().hasCatchUp()) {
+            throw refused(call, process, "delivery that reads a mailbox");
         }
     }
 

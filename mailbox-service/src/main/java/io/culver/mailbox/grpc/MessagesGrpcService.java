@@ -163,7 +163,10 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
                                 : Optional.empty());
         Answer.Stored stored =
                 access.execute(request.getAccountId(), request, change, Answer.Stored.class);
-        Unary.answer(response, ResultCodec.encode(stored.result()));
+        var answer = ResultCodec.encode(stored.result()).toBuilder();
+        new AttachedReads(access, request.getAccountId(), stored.result().modSeq())
+                .addTo(answer, request, change, stored.result());
+        Unary.answer(response, answer.build());
     }
 
     @Override
@@ -174,7 +177,11 @@ public final class MessagesGrpcService extends MessagesGrpc.MessagesImplBase {
                         UidSetCodec.decode(request.getUids()));
         Answer.Expunged expunged =
                 access.execute(request.getAccountId(), request, change, Answer.Expunged.class);
-        Unary.answer(response, ResultCodec.encode(expunged.result()));
+        var answer = ResultCodec.encode(expunged.result()).toBuilder();
+        new AttachedReads(access, request.getAccountId(), expunged.result().modSeq())
+                .changes(request.getCatchUp())
+                .ifPresent(answer::setChanges);
+        Unary.answer(response, answer.build());
     }
 
     @Override

@@ -37,6 +37,12 @@ public final class MailboxLimits {
     /** Rows of one Fetch response: about 60 KB. */
     public static final int ROWS_PER_RESPONSE = 1_000;
 
+    /**
+     * The rows, and likewise the changes, that the response to a change includes. Larger ones need
+     * a call of their own.
+     */
+    public static final int ATTACHED_OCTETS = 64 * 1024;
+
     /** Total size of messages that are sent with their rows, before the caller requests them. */
     public static final int CONTENTS_WITH_ROWS = 64 * 1024;
 

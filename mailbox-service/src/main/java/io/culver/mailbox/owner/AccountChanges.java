@@ -70,6 +70,14 @@ public final class AccountChanges {
                 : changes(now, mailbox, since, own, actor);
     }
 
+    /** As {@link #ofMailboxUpTo}, but absent if the log would have to be read. */
+    public Optional<MailboxDelta> ofMailboxInMemory(
+            MailboxId mailbox, ModSeq since, ModSeq own, ModSeq atLeast, Actor actor) {
+        return timeline.known()
+                .filter(it -> !atLeast.isAfter(it.seq()) && it.history().reachesBackTo(since))
+                .map(it -> changes(it, mailbox, since, own, actor));
+    }
+
     private MailboxDelta changes(
             LoadedAccount now, MailboxId mailbox, ModSeq since, ModSeq own, Actor actor) {
         return MailboxChanges.since(

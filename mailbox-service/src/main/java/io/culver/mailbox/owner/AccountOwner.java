@@ -206,7 +206,7 @@ public final class AccountOwner {
     }
 
     /** The account if it is loaded. Never reads the store. */
-    Optional<AccountState> known() {
+    public Optional<AccountState> known() {
         return timeline.known().map(LoadedAccount::state);
     }
 

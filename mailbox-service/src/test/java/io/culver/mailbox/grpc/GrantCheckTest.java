@@ -20,6 +20,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.OctetsCodec;
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.AuthenticateRequest;
+import io.culver.proto.mailbox.v1.CatchUp;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.CreateRequest;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
@@ -266,7 +267,7 @@ class GrantCheckTest {
         assertEquals(6, list.getMailboxesCount());
     }
 
-    /** REPLACE removes a message. */
+    /** REPLACE removes a message, and catching up reads a mailbox. */
     @Test
     void deliveriesOnlyAddMessages() throws Exception {
         Channel lmtp = running.from("spiffe://culver/lmtp");
@@ -279,6 +280,9 @@ class GrantCheckTest {
         append(lmtp, start);
         start.setOpId(RunningService.newOp())
                 .setReplaced(AppendRequest.Replaced.newBuilder().setMailboxId(1).setUid(1));
+        assertEquals(
+                MailError.PERMISSION_DENIED, RunningService.refusal(() -> append(lmtp, start)));
+        start.clearReplaced().setCatchUp(CatchUp.newBuilder().setMailboxId(1));
         assertEquals(
                 MailError.PERMISSION_DENIED, RunningService.refusal(() -> append(lmtp, start)));
     }

@@ -44,7 +44,7 @@ public final class Append implements Command.Authenticated<Append.Request> {
     @Override
     public Reply run(Request request, State.LoggedIn state, Responder out) {
         ArgumentReader in = request.in();
-        try (AppendSession session = state.account().append(request.target())) {
+        try (AppendSession session = begin(request.target(), state)) {
             AppendMessage message = request.first();
             message.store(session, request.target(), in, state);
             for (int count = 2; !in.isAtEnd() && grammar.appendsMany(); count++) {
@@ -61,5 +61,11 @@ public final class Append implements Command.Authenticated<Append.Request> {
             }
             return Reply.ok(new AppendUid(appended), "APPEND completed");
         }
+    }
+
+    private static AppendSession begin(MailboxName target, State.LoggedIn state) {
+        return state instanceof State.Selected selected
+                ? selected.mailbox().append(target, selected.announcesAfter())
+                : state.account().append(target);
     }
 }
