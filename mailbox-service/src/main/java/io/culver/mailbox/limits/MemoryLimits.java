@@ -24,12 +24,21 @@ public final class MemoryLimits {
 
     /**
      * The largest stored outline: some 2,000 mailboxes, or a filter that remembers all the ids that
-     * it may. Each delivery reads it once and writes it twice.
+     * it may. Each delivery reads and writes it.
      */
     public static final int OUTLINE_OCTETS = 128 * 1024;
 
     /** Damaged accounts that a node remembers. It finds further ones again when they are used. */
     public static final int DAMAGED_ACCOUNTS = 10_000;
+
+    /**
+     * Octets of the heap for accounts that allow one evicted account to keep its unused email ids.
+     * These take about 250 octets, so together a sixteenth more.
+     */
+    public static final int HEAP_PER_SPARE_IDS = 4096;
+
+    /** Evicted accounts that keep their unused email ids, however small the heap is. */
+    public static final int LEAST_SPARE_IDS = 10_000;
 
     private MemoryLimits() {}
 }

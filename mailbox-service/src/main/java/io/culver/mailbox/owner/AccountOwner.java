@@ -12,6 +12,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.EmailId;
+import io.culver.model.EntryHash;
 import io.culver.model.Lives;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -79,6 +80,9 @@ public final class AccountOwner {
                         damaged,
                         residents,
                         groups,
+                        () ->
+                                timeline.firstRead()
+                                        .flatMap(it -> residents.spareIds().take(account, it)),
                         this::hasNoEmailIds,
                         this::knownLives);
     }
@@ -314,6 +318,16 @@ public final class AccountOwner {
     boolean needsCheckpointAtEviction() {
         return timeline.known().map(LoadedAccount::tailEntries).orElse(0L)
                 >= CheckpointLimits.TAIL_ENTRIES_AT_EVICTION;
+    }
+
+    /** Leaves the unused email ids to the account's next owner. */
+    void leaveEmailIds(SpareEmailIds spares) {
+        Optional<EmailIds.Spare> ids = requests.releaseEmailIds();
+        // Afterwards, so that the entry is not before their reservation.
+        Optional<EntryHash> last = timeline.lastKnown();
+        if (ids.isPresent() && last.isPresent()) {
+            spares.put(account, last.get(), ids.get());
+        }
     }
 
     void checkpointAtEviction() {

@@ -12,6 +12,7 @@ import io.culver.model.OpId;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -37,6 +38,7 @@ final class AccountRequests {
             DamagedAccounts damaged,
             ResidentAccounts residents,
             GroupCommit groups,
+            Supplier<Optional<EmailIds.Spare>> inheritance,
             BooleanSupplier hasNoEmailIds,
             Supplier<Lives> knownLives) {
         this.account = account;
@@ -46,6 +48,7 @@ final class AccountRequests {
         emailIds =
                 new EmailIds(
                         it -> execute(Attempt.first(newOp()), new Actor.Owner(), it),
+                        inheritance,
                         hasNoEmailIds,
                         knownLives,
                         environment.clock());
@@ -77,6 +80,10 @@ final class AccountRequests {
 
     EmailId newEmailIds(int count) {
         return emailIds.take(count);
+    }
+
+    Optional<EmailIds.Spare> releaseEmailIds() {
+        return emailIds.release();
     }
 
     private List<PendingRequest> withEmailIds(List<PendingRequest> group) {

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
  * Thread-safe.
  *
  * <p>Ids that an owner leaves unused are lost, and gaps spread an account's messages over the
- * store's partitions. So blocks begin small, and grow as they are used up.
+ * store's partitions. So blocks begin small, and grow as they are used up. An evicted owner leaves
+ * its block to the next one, in {@link SpareEmailIds}.
  */
 final class EmailIds {
     /** The size of the first block: most owners of an account store a single message. */
@@ -32,7 +33,26 @@ final class EmailIds {
      */
     static final Duration BLOCK_TIME = Duration.ofSeconds(10);
 
+    /** After a block that lasted longer, the next one is smaller, so that few ids expire. */
+    static final Duration SLOW_BLOCK_TIME = Duration.ofHours(1);
+
+    /**
+     * The unused ids from {@code next} on and below {@code end}.
+     *
+     * @param blockSize of the block that was requested last
+     */
+    record Spare(long next, long end, Instant reservedAt, int blockSize) {}
+
+    /** How this owner came by its present block. */
+    private enum Source {
+        /** A single id, for which a message had to wait. */
+        FIRST_MESSAGE,
+        EARLIER_OWNER,
+        OTHER
+    }
+
     private final Function<Request, Answer> commit;
+    private final Supplier<Optional<Spare>> inheritance;
     private final BooleanSupplier isNewAccount;
     private final Supplier<Lives> lives;
     private final ReentrantLock lock = new ReentrantLock();
@@ -50,6 +70,8 @@ final class EmailIds {
     /** The size of the block that was requested last. */
     private int lastSize;
 
+    private Source source = Source.OTHER;
+
     /** The request for the block after the present one, if that was made in advance. */
     private Optional<PendingRequest> nextBlock = Optional.empty();
 
@@ -57,12 +79,16 @@ final class EmailIds {
      * Starts without a block.
      *
      * @param commit executes a request, and returns its answer once that is durable
-     * @param isNewAccount whether the account has never reserved ids; it is often filled at once
+     * @param inheritance takes the ids that an earlier owner has left; finds none until the log is
+     *     read
+     * @param isNewAccount reads the log if necessary; whether the account has never reserved ids;
+     *     it is often filled at once
      * @param lives of the account, as far as they are in memory: a block may be of one that was
      *     given up
      */
     EmailIds(
             Function<Request, Answer> commit,
+            Supplier<Optional<Spare>> inheritance,
             BooleanSupplier isNewAccount,
             Supplier<Lives> lives,
             Clock clock) {
@@ -70,12 +96,16 @@ final class EmailIds {
         this.isNewAccount = isNewAccount;
         this.clock = clock;
         this.commit = commit;
+        this.inheritance = inheritance;
     }
 
     /** The first of {@code count} consecutive ids. Reserves a block first if necessary. */
     EmailId take(int count) {
         lock.lock();
         try {
+            if (!hasBlock() && !isNewAccount.getAsBoolean()) {
+                inheritance.get().ifPresent(this::inherit);
+            }
             while (!canAssign(count)) {
                 takeBlock(count);
             }
@@ -85,6 +115,50 @@ final class EmailIds {
         } finally {
             lock.unlock();
         }
+    }
+
+    private void inherit(Spare spare) {
+        next = spare.next();
+        end = spare.end();
+        reservedAt = spare.reservedAt();
+        lastSize = spare.blockSize();
+        source = Source.EARLIER_OWNER;
+    }
+
+    /**
+     * Gives up the newest block, for the next owner. Never waits: absent while an id is being
+     * taken.
+     */
+    Optional<Spare> release() {
+        if (lock.isHeldByCurrentThread() || !lock.tryLock()) {
+            return Optional.empty();
+        }
+        try {
+            if (!hasBlock()) {
+                return inheritance.get();
+            }
+            Spare newest =
+                    nextBlock
+                            .flatMap(this::reserved)
+                            .orElse(new Spare(next, end, reservedAt, lastSize));
+            // Callers may still have this owner. They begin anew.
+            next = 0;
+            end = 0;
+            reservedAt = Instant.MIN;
+            nextBlock = Optional.empty();
+            return Optional.of(newest).filter(it -> it.next() < it.end());
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    private Optional<Spare> reserved(PendingRequest request) {
+        if (request.answerIfAny().orElse(null)
+                instanceof Answer.Reserved(_, var first, var count)) {
+            return Optional.of(
+                    new Spare(first.value(), first.value() + count, request.since(), count));
+        }
+        return Optional.empty();
     }
 
     private long unused() {
@@ -121,7 +195,7 @@ final class EmailIds {
         Answer answer =
                 inAdvance.isPresent()
                         ? inAdvance.get().await()
-                        : commit.apply(newReservation(least));
+                        : commit.apply(newReservation(Math.max(least, nextSize())));
         if (!(answer instanceof Answer.Reserved(_, var first, var count))) {
             throw new IllegalStateException("no ids were reserved: " + answer);
         }
@@ -134,11 +208,11 @@ final class EmailIds {
         }
         end = first.value() + count;
         reservedAt = requestedAt;
+        source = inAdvance.isEmpty() && count == FIRST_BLOCK ? Source.FIRST_MESSAGE : Source.OTHER;
     }
 
-    /** Chooses the size of the next block, and remembers it. */
-    private Request newReservation(int least) {
-        lastSize = Math.max(least, nextSize());
+    private Request newReservation(int size) {
+        lastSize = size;
         return new Request.ReserveEmailIds(lastSize);
     }
 
@@ -148,6 +222,9 @@ final class EmailIds {
         }
         if (isTooOld(reservedAt)) { // also without a block
             return FIRST_BLOCK;
+        }
+        if (reservedAt.isBefore(clock.instant().minus(SLOW_BLOCK_TIME))) {
+            return Math.clamp(lastSize / 2, FIRST_BLOCK, MailboxLimits.EMAIL_ID_BLOCK);
         }
         boolean isBusy = reservedAt.isAfter(clock.instant().minus(BLOCK_TIME));
         int largest = isBusy ? MailboxLimits.RESERVED_EMAIL_IDS : MailboxLimits.EMAIL_ID_BLOCK;
@@ -159,11 +236,12 @@ final class EmailIds {
     }
 
     /**
-     * Whether the last quarter of a block has begun. After the smallest block, no further message
-     * is expected.
+     * Whether the last quarter of a block has begun. An inherited one is used up first: this owner
+     * may soon be evicted, too, and can leave only one block.
      */
     private boolean runsLow() {
-        return hasBlock() && lastSize > FIRST_BLOCK && unused() < Math.max(1, lastSize / 4);
+        int low = source == Source.EARLIER_OWNER ? 1 : Math.max(1, lastSize / 4);
+        return hasBlock() && unused() < low;
     }
 
     /**
@@ -181,7 +259,9 @@ final class EmailIds {
             if (!runsLow() || nextBlock.isPresent()) {
                 return Optional.empty();
             }
-            nextBlock = Optional.of(toPending.apply(newReservation(FIRST_BLOCK)));
+            // One message does not show that another will come before its id expires.
+            int size = source == Source.FIRST_MESSAGE ? FIRST_BLOCK : nextSize();
+            nextBlock = Optional.of(toPending.apply(newReservation(size)));
             return nextBlock;
         } finally {
             lock.unlock();

@@ -110,6 +110,11 @@ final class PendingRequest {
         }
     }
 
+    /** Never waits. */
+    Optional<Answer> answerIfAny() {
+        return hasEnded() && !hasFailed() ? Optional.of(outcome.get().get()) : Optional.empty();
+    }
+
     boolean hasEnded() {
         return ended.getCount() == 0;
     }

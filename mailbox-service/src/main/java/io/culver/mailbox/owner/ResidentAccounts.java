@@ -38,6 +38,7 @@ final class ResidentAccounts {
     private final Duration patience;
     private final Executor threads;
     private final OwnerMetrics metrics;
+    private final SpareEmailIds spareIds;
     private final Semaphore checkpoints = new Semaphore(MemoryLimits.CHECKPOINTS_AT_EVICTION);
     private final Semaphore outlines = new Semaphore(MemoryLimits.OUTLINES_AT_EVICTION);
     private final ReentrantLock lock = new ReentrantLock();
@@ -80,6 +81,11 @@ final class ResidentAccounts {
         this.share = share.octets();
         this.threads = threads;
         this.metrics = metrics;
+        spareIds = new SpareEmailIds(share);
+    }
+
+    SpareEmailIds spareIds() {
+        return spareIds;
     }
 
     /** The account's owner, which is created if there is none. Counts as a use. */
@@ -183,6 +189,7 @@ final class ResidentAccounts {
     /** Checkpoint and outline only save time later, so a slow store must not collect them. */
     private void evicted(AccountOwner owner) {
         metrics.evicted();
+        owner.leaveEmailIds(spareIds);
         if (owner.needsCheckpointAtEviction() && checkpoints.tryAcquire()) {
             start(
                     checkpoints,

@@ -9,6 +9,7 @@ import io.culver.mailbox.store.Commit;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
+import io.culver.model.EntryHash;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
@@ -63,6 +64,9 @@ final class Timeline {
     /** The last entry that this node committed without storing an outline. */
     private volatile ModSeq lastWithoutOutline = ModSeq.ZERO;
 
+    /** The hash of the entry at which the log was first read. Written under the lock only. */
+    private volatile @Nullable EntryHash firstRead;
+
     private final AtomicLong reads = new AtomicLong();
 
     /**
@@ -100,6 +104,24 @@ final class Timeline {
     /** Grows when the account is loaded, and when entries of another node are applied to it. */
     long reads() {
         return reads.get();
+    }
+
+    /** The entry at which this timeline has found the log. Never reads the store. */
+    Optional<EntryHash> firstRead() {
+        return Optional.ofNullable(firstRead);
+    }
+
+    /** The last entry that is in memory. */
+    Optional<EntryHash> lastKnown() {
+        return known().map(LoadedAccount::head)
+                .or(() -> knownOutline().map(OutlinedAccount::head))
+                .flatMap(Head::hash);
+    }
+
+    private void noteFirstRead(Head head) {
+        if (firstRead == null) {
+            firstRead = head.predecessor(account);
+        }
     }
 
     /** Whether the account is being loaded for the first time, or waits for its turn. */
@@ -167,6 +189,7 @@ final class Timeline {
 
     private void publish(OutlinedAccount next, Set<MailboxId> changed) {
         OutlinedAccount before = outlined;
+        noteFirstRead(next.head());
         outlined = next;
         if (before == null || next.head().seq().isAfter(before.head().seq())) {
             listener.changed(next.head().seq(), changed);
@@ -294,6 +317,7 @@ final class Timeline {
             throw new IllegalStateException(
                     "account went back from " + before.seq() + " to " + next.seq());
         }
+        noteFirstRead(next.head());
         loaded = next;
         outlined = null;
         if (before == null || next.seq().isAfter(before.seq())) {

@@ -13,10 +13,13 @@ import java.util.function.BiConsumer;
  * indexing a hundred messages together takes a tenth of the time of indexing them one by one.
  * Searches find all mail at any time, so a lost notification only delays them.
  *
- * <p>Email ids are dense, so every hundredth one stands for a hundred messages, and nothing needs
- * to be counted for each account.
+ * <p>One email id in 101 stands for a hundred messages, and nothing needs to be counted for each
+ * account.
  */
 public final class NewMailNotices {
+    /** A prime: an account with little mail may use only every second id, and so no hundredth. */
+    private static final int PERIOD = 101;
+
     private final ChangeNotifier notifier;
 
     /**
@@ -31,8 +34,7 @@ public final class NewMailNotices {
     /** Takes note of new contents, and returns immediately. */
     public void added(AccountId account, List<EmailId> emails, ModSeq seq) {
         if (emails.size() >= MailboxLimits.INDEXED_TOGETHER
-                || emails.stream()
-                        .anyMatch(it -> it.value() % MailboxLimits.INDEXED_TOGETHER == 0)) {
+                || emails.stream().anyMatch(it -> (it.value() + 1) % PERIOD == 0)) {
             notifier.changed(account, seq);
         }
     }

@@ -21,6 +21,7 @@ import io.culver.proto.mailbox.v1.StoreRequest;
 import io.culver.storage.cassandra.CassandraConfig;
 import io.culver.storage.cassandra.SharedCassandra;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class ColdDeliveryIT {
     private final Statements statements = new Statements();
 
     @Test
-    void aDeliveryTakesFiveStatementsAndReadsNoMessages() throws Throwable {
+    void theFirstDeliveryTakesFiveStatementsAndReadsNoMessages() throws Throwable {
         try (Store store =
                 CassandraStore.open(CONFIG, statements.telemetry(), new SimpleMeterRegistry())) {
             ByteString account;
@@ -68,7 +69,9 @@ class ColdDeliveryIT {
                                 BATCH),
                         sent);
                 assertTrue(outline < 6_000, outline + " octets");
-                assertEquals(16_385, node.open("INBOX").getStatus().getMessages());
+                // That commit has reserved the next id. SpareEmailIdsTest adds an eviction.
+                assertEquals(2, Collections.frequency(statements.of(() -> deliver(node)), BATCH));
+                assertEquals(16_386, node.open("INBOX").getStatus().getMessages());
             }
         }
     }

@@ -18,6 +18,7 @@ import io.culver.model.ModSeq;
 import io.culver.testkit.ManualClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,7 +30,8 @@ class EmailIdsTest {
     private final ManualClock clock = new ManualClock();
     private final List<Integer> reservations = new ArrayList<>();
     private final EmailIds ids =
-            new EmailIds(this::reserve, () -> this.next == 1, () -> Lives.FIRST, clock);
+            new EmailIds(
+                    this::reserve, Optional::empty, () -> this.next == 1, () -> Lives.FIRST, clock);
     private long next = 1;
     private long taken;
 
@@ -67,13 +69,13 @@ class EmailIdsTest {
     }
 
     @Test
-    void deliveriesThatEachLoadTheAccountLeaveNoGaps() {
+    void aNodeThatSeesOneDeliveryLeavesOneIdUnused() {
         var rig = new OwnerRig(1);
         rig.create(rig.owner(), "a");
         for (int i = 0; i <= 100; i++) {
             rig.append(rig.owner(), "a", 1);
         }
-        assertEquals(new EmailId(1 + BLOCK + 100), rig.owner().current().nextEmail());
+        assertEquals(new EmailId(1 + BLOCK + 200), rig.owner().current().nextEmail());
     }
 
     @Test

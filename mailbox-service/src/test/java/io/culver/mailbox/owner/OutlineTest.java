@@ -156,7 +156,7 @@ class OutlineTest {
     }
 
     @Test
-    void anEvictedAccountIsNotLoadedForDeliveriesWhoseIdsAreDense() {
+    void anEvictedAccountIsNotLoadedForDeliveries() {
         AccountOwners node = rig.node(new DataSize(1));
         rig.create(node.owner(ACCOUNT), "a");
         rig.append(node.owner(ACCOUNT), "a", 1);
@@ -170,7 +170,7 @@ class OutlineTest {
         }
 
         assertEquals(before, loads());
-        assertEquals(new EmailId(next + 20), rig.owner().current().nextEmail());
+        assertEquals(new EmailId(next + 2 * 20), rig.owner().current().nextEmail());
     }
 
     @Test
@@ -190,7 +190,7 @@ class OutlineTest {
             assertTrue(tail <= bounds.tailEntries() + 2, tail + " entries");
         }
 
-        assertEquals(5, loads() - before);
+        assertEquals(6, loads() - before);
     }
 
     @Test
@@ -248,7 +248,7 @@ class OutlineTest {
         AppendResult delivered = rig.append(node.owner(ACCOUNT), "a", 1);
 
         assertEquals(
-                Map.of(other.mailbox(), other.modSeq(), delivered.mailbox(), delivered.modSeq()),
+                Map.of(other.mailbox(), other.modSeq(), delivered.mailbox(), head(rig).seq()),
                 notified);
         assertEquals(before, loads());
     }

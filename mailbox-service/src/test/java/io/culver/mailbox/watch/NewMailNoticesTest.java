@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the search service is notified of new mail. */
 class NewMailNoticesTest {
@@ -25,7 +27,7 @@ class NewMailNoticesTest {
     private record Notice(AccountId account, long seq) {}
 
     @Test
-    void announcesEveryHundredthMessageOfEachAccount() {
+    void announcesAboutEveryHundredthMessageOfEachAccount() {
         for (int i = 1; i <= 250; i++) {
             notices.added(ANNE, List.of(new EmailId(i)), new ModSeq(i));
             notices.added(BOB, List.of(new EmailId(120 + i)), new ModSeq(1000 + i));
@@ -33,10 +35,10 @@ class NewMailNoticesTest {
 
         assertEquals(
                 List.of(
-                        new Notice(BOB, 1080),
+                        new Notice(BOB, 1081),
                         new Notice(ANNE, 100),
-                        new Notice(BOB, 1180),
-                        new Notice(ANNE, 200)),
+                        new Notice(BOB, 1182),
+                        new Notice(ANNE, 201)),
                 sent);
     }
 
@@ -48,7 +50,7 @@ class NewMailNoticesTest {
                         .mapToObj(it -> new EmailId(2 * it + 1))
                         .toList(),
                 new ModSeq(7));
-        notices.added(ANNE, List.of(new EmailId(201)), new ModSeq(8));
+        notices.added(ANNE, List.of(new EmailId(203)), new ModSeq(8));
 
         assertEquals(List.of(new Notice(ANNE, 7)), sent);
     }
@@ -61,5 +63,15 @@ class NewMailNoticesTest {
         }
 
         assertEquals(List.of(), sent);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4, 5})
+    void announcesAsOftenIfIdsAreSkippedRegularly(int step) {
+        for (int i = 0; i < 303; i++) {
+            notices.added(ANNE, List.of(new EmailId(1 + (long) step * i)), new ModSeq(1 + i));
+        }
+
+        assertEquals(3, sent.size());
     }
 }
