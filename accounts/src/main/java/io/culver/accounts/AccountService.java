@@ -142,7 +142,7 @@ public final class AccountService implements AutoCloseable {
                 List.of(
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
-                        directory(node));
+                        directory(node, mail));
     }
 
     private void accessChanged(AccountId account, AccessChange change) {
@@ -177,7 +177,7 @@ public final class AccountService implements AutoCloseable {
                 plain.registry());
     }
 
-    private BindableService directory(AccountEnvironment node) {
+    private BindableService directory(AccountEnvironment node, MailLifecycle mail) {
         return new DirectoryGrpcService(
                 throttle,
                 authenticator,
@@ -186,6 +186,7 @@ public final class AccountService implements AutoCloseable {
                 grants,
                 node.clock(),
                 accounts,
+                mail,
                 recipients,
                 node.streams());
     }

@@ -126,8 +126,9 @@ class NameFormsTest {
     }
 
     @Test
-    void aLoginCostsOneCallAndFailsWithoutItsResponse() {
+    void atAnEarlierNodeALoginCostsOneMoreCallAndFailsWithoutItsResponse() {
         try (var host = new CulverHost(NameForm.STANDARD)) {
+            host.node().calls().actAsEarlierVersion(true);
             var _ = newUser(host, Optional.of(COURIER));
             eventually(() -> host.answered(MailboxesGrpc.getMetadataMethod()) == 1);
 
@@ -157,6 +158,7 @@ class NameFormsTest {
     @Test
     void aNodeWithoutAnnotationsLeavesTheSetting() {
         try (var host = new CulverHost(COURIER)) {
+            host.node().calls().actAsEarlierVersion(true);
             host.node().refuse(MailboxesGrpc.getMetadataMethod(), Status.UNIMPLEMENTED);
             assertEquals(
                     "* LIST (\\Noselect) \".\" \"\"\n",

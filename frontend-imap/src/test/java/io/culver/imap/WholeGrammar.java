@@ -60,7 +60,7 @@ public final class WholeGrammar {
 
     private static final class Strangers implements MailStore {
         @Override
-        public LoginResult logIn(LoginRequest login) {
+        public LoginResult logIn(LoginRequest login, boolean needsNameForm) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "Nobody is known");
         }
 

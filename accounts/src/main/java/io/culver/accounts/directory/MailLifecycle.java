@@ -8,6 +8,7 @@ import io.culver.model.QuotaSetting;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The mail of accounts, as far as their creation and deletion concern it. */
 public interface MailLifecycle {
@@ -25,6 +26,12 @@ public interface MailLifecycle {
 
     /** With whom the account shares mailboxes; with nobody if it cannot be read. */
     Shares shares(AccountId account);
+
+    /**
+     * The text of the account's own form of mailbox names; empty if it has none. Absent if the mail
+     * would have to be loaded, or cannot be read.
+     */
+    Optional<String> nameForm(AccountId account);
 
     /** Refuses all requests for the account's mail, and keeps it. Can be repeated. */
     void close(AccountId account);

@@ -3,6 +3,7 @@ package io.culver.accounts.grpc;
 import com.google.protobuf.ByteString;
 import io.culver.accounts.access.Grant.Right;
 import io.culver.accounts.directory.Accounts;
+import io.culver.accounts.directory.MailLifecycle;
 import io.culver.accounts.directory.Recipient;
 import io.culver.accounts.directory.Recipients;
 import io.culver.accounts.history.LoginHistory;
@@ -62,6 +63,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     private final Grants grants;
     private final Clock clock;
     private final Accounts accounts;
+    private final MailLifecycle mail;
     private final Recipients recipients;
     private final Streams streaming;
 
@@ -73,6 +75,7 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
             Grants grants,
             Clock clock,
             Accounts accounts,
+            MailLifecycle mail,
             Recipients recipients,
             Streams streaming) {
         this.throttle = throttle;
@@ -82,13 +85,19 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
         this.grants = grants;
         this.clock = clock;
         this.accounts = accounts;
+        this.mail = mail;
         this.recipients = recipients;
         this.streaming = streaming;
     }
 
     @Override
     public void logIn(LogInRequest request, StreamObserver<LogInResponse> response) {
-        Unary.answer(response, logIn(LoginCodec.decode(request), request.getWaited()).build());
+        LogInResponse.Builder answer = logIn(LoginCodec.decode(request), request.getWaited());
+        if (request.getNameForm() && answer.hasAccepted()) {
+            mail.nameForm(IdCodec.accountId(answer.getAccepted().getAccountId()))
+                    .ifPresent(answer::setNameForm);
+        }
+        Unary.answer(response, answer.build());
     }
 
     private LogInResponse.Builder logIn(LoginRequest login, boolean hasWaited) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -79,5 +80,10 @@ public final class MemoryMail implements MailLifecycle {
     @Override
     public boolean isWithinRetention(AccountId account, Instant deleted) {
         return deleted.plus(RETENTION).isAfter(clock.instant());
+    }
+
+    @Override
+    public Optional<String> nameForm(AccountId account) {
+        return Optional.of("");
     }
 }

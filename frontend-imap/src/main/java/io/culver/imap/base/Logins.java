@@ -21,6 +21,7 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.NameForm;
 import io.culver.model.login.LoginClient;
+import io.culver.model.login.LoginRequest;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -96,7 +97,8 @@ final class Logins {
         }
 
         Reply begin(Responder out) {
-            return switch (store.logIn(Guesses.throttled(claim, client(), limits()))) {
+            LoginRequest request = Guesses.throttled(claim, client(), limits());
+            return switch (store.logIn(request, session.grammar().hasNameForms())) {
                 case LoginResult.Accepted(var account) -> accept(account);
                 case LoginResult.Delayed login -> {
                     hits.count(ClientLimit.LOGIN_DELAY);

@@ -23,7 +23,8 @@ import io.culver.proto.mailbox.v1.LogInResponse;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
@@ -38,25 +39,25 @@ final class GrpcLogins {
     private final Nodes nodes;
     private final Calls calls;
     private final AdmissionCalls admission;
-    private final Function<GrantedLogin, Account> accounts;
+    private final BiFunction<GrantedLogin, Optional<String>, Account> accounts;
 
     /**
-     * @param accounts opens the account of a login
+     * @param accounts opens the account of a login, with the form of names if that was returned
      */
     GrpcLogins(
             Nodes nodes,
             Calls calls,
             AdmissionCalls admission,
-            Function<GrantedLogin, Account> accounts) {
+            BiFunction<GrantedLogin, Optional<String>, Account> accounts) {
         this.nodes = nodes;
         this.calls = calls;
         this.admission = admission;
         this.accounts = accounts;
     }
 
-    LoginResult logIn(LoginRequest login) {
+    LoginResult logIn(LoginRequest login, boolean needsNameForm) {
         long began = System.nanoTime();
-        LogInResponse response = call(login, false);
+        LogInResponse response = call(login, needsNameForm, false);
         if (response.getUseAdmission()) {
             return login.attempt()
                     .map(it -> after(admission.begin(it), it, () -> authenticate(login, it)))
@@ -64,9 +65,12 @@ final class GrpcLogins {
         }
         if (response.hasDelay()) {
             LoginAttempt attempt = login.attempt().orElseThrow();
-            return after(ThrottleCodec.decode(response.getDelay()), attempt, () -> resume(login));
+            return after(
+                    ThrottleCodec.decode(response.getDelay()),
+                    attempt,
+                    () -> resume(login, needsNameForm));
         }
-        return new LoginResult.Accepted(open(login, response.getAccepted(), began));
+        return new LoginResult.Accepted(open(login, response, began));
     }
 
     private LoginResult after(LoginDelay delay, LoginAttempt attempt, Supplier<Account> check) {
@@ -80,12 +84,12 @@ final class GrpcLogins {
     }
 
     /** Continues a login that has waited, perhaps at another node. */
-    private Account resume(LoginRequest login) {
+    private Account resume(LoginRequest login, boolean needsNameForm) {
         LoginAttempt attempt = login.attempt().orElseThrow();
         long began = System.nanoTime();
         LogInResponse response;
         try {
-            response = call(login, true);
+            response = call(login, needsNameForm, true);
         } catch (MailException refusal) {
             if (refusal.error() != MailError.AUTHENTICATION_FAILED) {
                 admission.end(attempt, Outcome.UNCHECKED); // the node may have shed the call
@@ -94,11 +98,15 @@ final class GrpcLogins {
         }
         return response.getUseAdmission()
                 ? authenticate(login, attempt)
-                : open(login, response.getAccepted(), began);
+                : open(login, response, began);
     }
 
-    private LogInResponse call(LoginRequest login, boolean hasWaited) {
-        LogInRequest request = LoginCodec.encode(login).toBuilder().setWaited(hasWaited).build();
+    private LogInResponse call(LoginRequest login, boolean needsNameForm, boolean hasWaited) {
+        LogInRequest request =
+                LoginCodec.encode(login).toBuilder()
+                        .setNameForm(needsNameForm)
+                        .setWaited(hasWaited)
+                        .build();
         return calls.read(() -> {
             try {
                 return directory(login).logIn(request);
@@ -118,7 +126,11 @@ final class GrpcLogins {
     private Account authenticate(LoginRequest login) {
         long began = System.nanoTime();
         AuthenticateRequest request = AuthenticateCodec.encode(login);
-        return open(login, calls.read(() -> directory(login).authenticate(request)), began);
+        return open(
+                login,
+                calls.read(() -> directory(login).authenticate(request)),
+                Optional.empty(),
+                began);
     }
 
     private DirectoryGrpc.DirectoryBlockingStub directory(LoginRequest login) {
@@ -126,11 +138,22 @@ final class GrpcLogins {
                 CallLimits.CALL, DirectoryGrpc.newBlockingStub(nodes.ofKey(login.routingKey())));
     }
 
-    private Account open(LoginRequest login, AuthenticateResponse response, long began) {
+    private Account open(LoginRequest login, LogInResponse response, long began) {
+        Optional<String> nameForm =
+                response.hasNameForm() ? Optional.of(response.getNameForm()) : Optional.empty();
+        return open(login, response.getAccepted(), nameForm, began);
+    }
+
+    private Account open(
+            LoginRequest login,
+            AuthenticateResponse response,
+            Optional<String> nameForm,
+            long began) {
         String user = login.credential().user().map(LoginName::value).orElse("");
         Identity identity = LoginCodec.decode(response, user);
         return accounts.apply(
                 new GrantedLogin(
-                        identity, login.client(), login.routingKey(), response.getGrant(), began));
+                        identity, login.client(), login.routingKey(), response.getGrant(), began),
+                nameForm);
     }
 }

@@ -20,6 +20,7 @@ import io.culver.proto.routing.Nodes;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
@@ -52,7 +53,7 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
                 new GrantedLogins(nodes, timer, FrontendLimits.GRANT_CHECK, this::renewed, meters);
         this.subscriptions = new ChangeSubscriptions(nodes, timer, granted, meters);
         var admission = new AdmissionCalls(nodes, throttle, meters);
-        this.logins = new GrpcLogins(nodes, calls, admission, this::open);
+        this.logins = new GrpcLogins(nodes, calls, admission, this::join);
     }
 
     /** Lets the nodes reach this front end before its first login, which they may end at once. */
@@ -61,13 +62,13 @@ public final class GrpcMailStore implements MailStore, AutoCloseable {
     }
 
     @Override
-    public LoginResult logIn(LoginRequest login) {
-        return logins.logIn(login);
+    public LoginResult logIn(LoginRequest login, boolean needsNameForm) {
+        return logins.logIn(login, needsNameForm);
     }
 
-    private Account open(GrantedLogin login) {
+    private Account join(GrantedLogin login, Optional<String> nameForm) {
         GrpcAccount own = open(login, AccountView.own(AccountUse.own(login.identity().account())));
-        return new JoinedAccount(own, view -> open(login, view));
+        return new JoinedAccount(own, nameForm, view -> open(login, view));
     }
 
     private GrpcAccount open(GrantedLogin login, AccountView view) {

@@ -46,6 +46,10 @@ import java.util.stream.Stream;
  */
 final class JoinedAccount implements Account {
     private final GrpcAccount own;
+
+    /** The text of the form of names, if the login has returned it; empty for none. */
+    private final Optional<String> nameForm;
+
     private final Function<AccountView, GrpcAccount> others;
 
     /** Those that were opened for notifications, which must know the session's own changes. */
@@ -57,8 +61,10 @@ final class JoinedAccount implements Account {
     /**
      * @param others opens the account of another user
      */
-    JoinedAccount(GrpcAccount own, Function<AccountView, GrpcAccount> others) {
+    JoinedAccount(
+            GrpcAccount own, Optional<String> nameForm, Function<AccountView, GrpcAccount> others) {
         this.own = own;
+        this.nameForm = nameForm;
         this.others =
                 view -> {
                     GrpcAccount open = notified.get(view);
@@ -122,7 +128,9 @@ final class JoinedAccount implements Account {
 
     @Override
     public Optional<NameForm> ownNameForm() {
-        return own.ownNameForm();
+        return nameForm.isPresent()
+                ? nameForm.filter(it -> !it.isEmpty()).map(NameForm::parse)
+                : own.ownNameForm();
     }
 
     @Override

@@ -312,6 +312,11 @@ public final class Grammar {
         return names.orElse(NameForm.STANDARD);
     }
 
+    /** Whether {@link #namesOf} depends on the account. */
+    public boolean hasNameForms() {
+        return names.isPresent();
+    }
+
     /** The form of mailbox names for an account. Fails if the store cannot tell. */
     public NameForm namesOf(Account account) {
         return names.map(it -> it.forAccount(account.ownNameForm())).orElse(NameForm.STANDARD);

@@ -142,4 +142,27 @@ class LoginCallsTest {
             assertAccepted(host);
         }
     }
+
+    @Test
+    void aPollIsThreeCallsWhetherOrNotTheAccountIsLoaded() {
+        try (CulverHost host = host(Node.CURRENT, SHORT, 1_000)) {
+            session(host, "APPEND INBOX {14+}\r\nSubject: a\r\n\r\n");
+            Runnable poll =
+                    () -> session(host, "SELECT INBOX", "FETCH * (FLAGS BODY.PEEK[])", "LOGOUT");
+
+            assertEquals(List.of("LogIn", "Open", "Fetch"), host.node().calls().during(poll));
+            host.node().service().mail().owners().evictAll();
+            assertEquals(List.of("LogIn", "Open", "Fetch"), host.node().calls().during(poll));
+        }
+    }
+
+    private static void session(CulverHost host, String... commands) {
+        try (ImapClient client = host.connect()) {
+            var _ = client.read();
+            host.login(client);
+            for (String command : commands) {
+                client.command(command).orThrow();
+            }
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.culver.imap.host;
 
 import io.culver.proto.mailbox.v1.AppendRequest;
 import io.culver.proto.mailbox.v1.ExpungeRequest;
+import io.culver.proto.mailbox.v1.LogInRequest;
 import io.culver.proto.mailbox.v1.StoreRequest;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
@@ -57,6 +58,7 @@ public final class ReceivedCalls implements ServerInterceptor {
             case ExpungeRequest it -> it.toBuilder().clearCatchUp().build();
             case AppendRequest it when it.hasStart() ->
                     it.toBuilder().setStart(it.getStart().toBuilder().clearCatchUp()).build();
+            case LogInRequest it -> it.toBuilder().clearNameForm().build();
             default -> request;
         };
     }

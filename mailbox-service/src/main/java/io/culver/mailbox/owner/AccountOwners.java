@@ -2,6 +2,7 @@ package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.StoredOutline;
 import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Annotations;
 import io.culver.mailbox.domain.RecentMarks;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -170,6 +171,17 @@ public final class AccountOwners implements AutoCloseable {
      */
     public Quota currentQuota(AccountId account) {
         return owners.find(account).orElseGet(() -> newOwner(account)).quota();
+    }
+
+    /**
+     * The annotations of the account itself, with all changes acknowledged before the call. For any
+     * node, as it loads nothing: absent if that would be necessary.
+     */
+    public Optional<Annotations> annotations(AccountId account) {
+        return owners.find(account)
+                .filter(AccountOwner::isLoaded)
+                .map(it -> it.current().annotations())
+                .or(() -> new OutlineRow(account, environment.log()).annotations());
     }
 
     private Quota storedQuota(AccountId account) {

@@ -1,12 +1,17 @@
 package io.culver.mailbox.owner;
 
 import io.culver.mailbox.codec.StoredOutline;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.Annotations;
+import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.RecentMarks;
+import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.store.OutlinedHead;
 import io.culver.model.AccountId;
 import io.culver.model.MailException;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +25,43 @@ record OutlineRow(AccountId account, AccountLog logs) {
     /** One read. */
     RecentMarks marks() {
         return logs.outlinedHead(account).map(this::decode).orElse(StoredOutline.NONE).marks();
+    }
+
+    /**
+     * The present annotations of an open account: one read, and a second if the outline is behind
+     * the head. Absent if it is further behind than that read reaches.
+     */
+    Optional<Annotations> annotations() {
+        return logs.outlinedHead(account)
+                .filter(it -> it.head().isOpen())
+                .flatMap(it -> annotations(decode(it), it.head()));
+    }
+
+    private Optional<Annotations> annotations(StoredOutline stored, Head head) {
+        AccountState state = stored.outline().state();
+        Annotations annotations = state.annotations();
+        if (stored.isAt(head.seq(), head.hash())) {
+            return Optional.of(annotations);
+        }
+        long behind = head.seq().value() - state.seq().value();
+        if (behind <= 0
+                || behind > CheckpointLimits.LOG_PAGE_ENTRIES
+                || head.floor().isAfter(state.seq())) {
+            return Optional.empty();
+        }
+        var from =
+                new Head(
+                        state.seq(), head.commit(), stored.hash(), head.checkpoint(), head.floor());
+        for (LogReader.Step step : new LogReader(account, logs).next(from, head)) {
+            if (step.entry().change() instanceof Change.MetadataChanged it
+                    && it.mailbox().isEmpty()) {
+                annotations = annotations.with(it.values());
+            }
+            if (step.seq().equals(head.seq())) {
+                return Optional.of(annotations);
+            }
+        }
+        return Optional.empty();
     }
 
     private StoredOutline decode(OutlinedHead read) {

@@ -10,6 +10,7 @@ import io.culver.model.AccountId;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
+import io.culver.model.NameForm;
 import io.culver.model.QuotaResource;
 import io.culver.model.QuotaSetting;
 import io.culver.model.SpecialUse;
@@ -117,6 +118,16 @@ public final class AccountLogLifecycle implements MailLifecycle {
             return AclIdentifiers.shares(owners.owner(account).current());
         } catch (MailException _) {
             return Shares.NONE;
+        }
+    }
+
+    @Override
+    public Optional<String> nameForm(AccountId account) {
+        try {
+            return owners.annotations(account)
+                    .map(it -> NameForm.in(it.values()).map(NameForm::text).orElse(""));
+        } catch (MailException _) {
+            return Optional.empty(); // the account's own node reports the reason
         }
     }
 
