@@ -205,11 +205,18 @@ final class Defects {
         return request.toBuilder().setOpId(ByteString.copyFrom(id)).build();
     }
 
+    /** STORE then fetches its rows, too, as it does for many messages. */
     private static Defect staleRows() {
         return Defect.ofRequest(
                 "rows older than requested",
-                FetchRequest.class,
-                it -> it.toBuilder().clearAtLeast().build());
+                Object.class,
+                it ->
+                        switch (it) {
+                            case FetchRequest fetch -> fetch.toBuilder().clearAtLeast().build();
+                            case StoreRequest store ->
+                                    store.toBuilder().clearRows().clearCatchUp().build();
+                            default -> it;
+                        });
     }
 
     private static Defect eventsLost() {
