@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -50,6 +51,11 @@ class CqlProxyIT {
             assertEquals(3, session.execute(list.bind()).all().size());
             assertFalse(held.isDone());
             assertTrue(proxy.traffic().total().octets() > 0);
+
+            assertEquals(0, proxy.takeCosts().serialReads());
+            var one = session.prepare("SELECT id FROM proxied.note WHERE id = 1");
+            session.execute(one.bind().setConsistencyLevel(ConsistencyLevel.LOCAL_SERIAL));
+            assertEquals(1, proxy.takeCosts().serialReads());
             var _ = session.forceCloseAsync(); // close() would wait for the held request
         }
     }

@@ -28,6 +28,11 @@ public final class KeptResults {
         return new KeptResults(folder(project).resolve(shortened + ".md"));
     }
 
+    /** The file for the same results in another format. */
+    public KeptResults withExtension(String extension) {
+        return new KeptResults(Path.of(file.toString().replaceFirst("\\.md$", extension)));
+    }
+
     /** Where all these files and their plots are. */
     public static Path folder(Path project) {
         return project.resolve("perf/target/results");

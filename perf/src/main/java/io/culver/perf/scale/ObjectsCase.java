@@ -39,7 +39,7 @@ final class ObjectsCase {
     private static final int REPLICAS = 3;
     private static final double MEGABYTE = 1e6;
 
-    /** Of docs/operating/capacity.md: a meta, and a message's share of state, log and labels. */
+    /** An uncompressed meta, and a message's share of state, log and labels. */
     private static final long META_OCTETS = 2_500;
 
     private static final long OTHER_OCTETS = 300;

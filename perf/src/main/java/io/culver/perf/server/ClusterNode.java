@@ -175,6 +175,16 @@ public final class ClusterNode {
         return running().processorTime();
     }
 
+    /** The id of the running process. */
+    public long pid() {
+        return running().pid();
+    }
+
+    /** The value of {@code culver.role}. */
+    public String role() {
+        return role.text;
+    }
+
     private ServerProcess running() {
         if (process == null) {
             throw new IllegalStateException(directory.getFileName() + " is not running");

@@ -35,6 +35,11 @@ final class CqlFrame {
     private static final int LIST = 0x20;
     private static final int MAP = 0x21;
     private static final int SET = 0x22;
+    private static final int USER_TYPE = 0x30;
+    private static final int TUPLE = 0x31;
+
+    private static final int SERIAL = 0x08; // §3
+    private static final int LOCAL_SERIAL = 0x09;
 
     private final byte[] octets;
 
@@ -82,6 +87,18 @@ final class CqlFrame {
         };
     }
 
+    /** Whether this request has a serial consistency level, which follows its statement. §4.1.4 */
+    boolean isSerial() {
+        int opcode = octets[OPCODE_AT];
+        if (opcode != QUERY && opcode != EXECUTE) {
+            return false;
+        }
+        ByteBuffer body = body();
+        skip(body, opcode == QUERY ? body.getInt() : body.getShort());
+        int level = body.getShort();
+        return level == SERIAL || level == LOCAL_SERIAL;
+    }
+
     /** The id of the statement that this response has prepared. */
     Optional<String> preparedId() {
         return result(PREPARED).map(CqlFrame::id);
@@ -110,7 +127,6 @@ final class CqlFrame {
         return body.getInt();
     }
 
-    /** Culver's tables have no tuples, and no types of their own. */
     private static void skipType(ByteBuffer body) {
         int type = body.getShort();
         if (type == LIST || type == SET || type == MAP) {
@@ -118,6 +134,14 @@ final class CqlFrame {
         }
         if (type == MAP) {
             skipType(body);
+        }
+        if (type == USER_TYPE || type == TUPLE) {
+            boolean hasNames = type == USER_TYPE;
+            skipStrings(body, hasNames ? 2 : 0);
+            for (int fields = body.getShort(); fields > 0; fields--) {
+                skipStrings(body, hasNames ? 1 : 0);
+                skipType(body);
+            }
         }
     }
 

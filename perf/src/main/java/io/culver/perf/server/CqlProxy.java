@@ -160,6 +160,7 @@ public final class CqlProxy implements AutoCloseable {
             costs.accumulateAndGet(
                     new CqlCosts(
                             kind.isRead ? 1 : 0,
+                            kind.isRead && request.isSerial() ? 1 : 0,
                             kind.isConditional ? 1 : 0,
                             request.size(),
                             0,
@@ -197,7 +198,7 @@ public final class CqlProxy implements AutoCloseable {
                 underWay.decrementAndGet();
                 counts.merge(kind.table, new Count(0, frame.size(), frame.rows()), Count::plus);
                 costs.accumulateAndGet(
-                        new CqlCosts(0, 0, frame.size(), frame.hasWarnings() ? 1 : 0, 0),
+                        new CqlCosts(0, 0, 0, frame.size(), frame.hasWarnings() ? 1 : 0, 0),
                         CqlCosts::plus);
             }
             frame.writeTo(driver.getOutputStream());

@@ -5,18 +5,23 @@ import io.culver.standalone.administration.AdministrationClient;
 import io.culver.testkit.net.ReservedPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Any number of processes of each role on loopback, without TLS, which reach Cassandra through a
- * {@link CqlProxy}. All nodes are added first. Each process then knows all of them, so a node joins
- * when it starts.
+ * Any number of processes of each role on loopback, by default without TLS, which reach Cassandra
+ * through a {@link CqlProxy}. All nodes are added first. Each process then knows all of them, so a
+ * node joins when it starts.
  */
 public final class CulverCluster implements AutoCloseable {
+    /** Enough for a checkout that is built first. */
+    private static final Duration COMMAND_TIME = Duration.ofMinutes(15);
+
     private final Path directory;
     private final CulverBuild build;
     private final String javaOptions;
@@ -79,6 +84,29 @@ public final class CulverCluster implements AutoCloseable {
     /** Changes a setting of all processes for their next start. */
     public void set(String key, Object value) {
         nodes().forEach(it -> it.set(key, value));
+    }
+
+    /**
+     * Gives all processes certificates, so that they use TLS between them from their next start.
+     */
+    public void encrypt() throws IOException, InterruptedException {
+        Path certificates = directory.resolve("certificates");
+        command("certificates", certificates.toString());
+        for (ClusterNode node : nodes().toList()) {
+            for (String file : List.of("certificate", "key", "authority")) {
+                node.set(
+                        "services." + file,
+                        certificates.resolve(node.role()).resolve(file + ".pem"));
+            }
+        }
+    }
+
+    /** Runs a command of this cluster's version, and waits for its end. */
+    public void command(String... words) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(build.command());
+        command.addAll(List.of(words));
+        LocalCommands.run(
+                command, Files.createDirectories(directory).resolve("command.log"), COMMAND_TIME);
     }
 
     /** Starts all processes but these, and waits until they are ready. */

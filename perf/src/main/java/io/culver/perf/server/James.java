@@ -14,8 +14,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Apache James 3.8 without TLS, on a Cassandra node of its own, which has the settings of Culver's.
- * Maven builds it in {@code perf/james} before its first start.
+ * Apache James 3.8, by default without TLS and on a Cassandra node of its own, which has the
+ * settings of Culver's. Maven builds it in {@code perf/james} before its first start.
  */
 public final class James implements MailServer {
     private static final Duration PATIENCE = Duration.ofMinutes(30);
@@ -26,11 +26,13 @@ public final class James implements MailServer {
               <imapserver enabled="true">
                 <jmxName>imapserver</jmxName>
                 <bind>127.0.0.1:@PORT@</bind>
-                <tls socketTLS="false" startTLS="false"/>
+                @TLS@
                 <plainAuthDisallowed>false</plainAuthDisallowed>
               </imapserver>
             </imapservers>
             """;
+
+    private static final String NO_TLS = "<tls socketTLS='false' startTLS='false'/>";
 
     private static final String USERS =
             """
@@ -73,16 +75,51 @@ public final class James implements MailServer {
     @Override
     public void start() throws IOException, InterruptedException {
         if (node == null) {
-            install();
+            install(NO_TLS);
             node = CassandraNode.start(NodeSetting.ofLongLife(CommitLogSync.BATCH));
         }
+        launch(command(node.contactPoint(), node.datacenter(), List.of(TestAccount.NAME)), "");
+    }
+
+    /**
+     * Starts James on a Cassandra node of the caller, with implicit TLS on its only port.
+     *
+     * @param accounts their password is that of {@link TestAccount}
+     * @return the address for clients
+     */
+    public InetSocketAddress startBehind(
+            CqlProxy proxy,
+            String datacenter,
+            Certificate certificate,
+            List<String> accounts,
+            String javaOptions)
+            throws IOException, InterruptedException {
+        install(
+                "<tls socketTLS='true' startTLS='false'><privateKey>file://%s</privateKey><certificates>file://%s</certificates></tls>"
+                        .formatted(certificate.key(), certificate.chain()));
+        // The proxy reads only this version.
+        String protocol = " -Ddatastax-java-driver.advanced.protocol.version=V4";
+        launch(command(proxy.address(), datacenter, accounts), javaOptions + protocol);
+        return plain;
+    }
+
+    /** The id of the running process. */
+    public long pid() {
+        return running().pid();
+    }
+
+    private void launch(List<String> command, String javaOptions)
+            throws IOException, InterruptedException {
         ServerProcess started =
-                ServerProcess.start(command(node), Map.of(), directory.resolve("james.log"));
+                ServerProcess.start(
+                        command,
+                        Map.of("JDK_JAVA_OPTIONS", javaOptions),
+                        directory.resolve("james.log"));
         process = started;
         started.await(() -> started.hasPrinted("ready"));
     }
 
-    private void install() throws IOException, InterruptedException {
+    private void install(String tls) throws IOException, InterruptedException {
         LocalCommands.run(
                 List.of(
                         project.resolve("../../mvnw").normalize().toString(),
@@ -97,12 +134,12 @@ public final class James implements MailServer {
         Path configuration = Files.createDirectories(directory.resolve("conf"));
         Files.writeString(
                 configuration.resolve("imapserver.xml"),
-                IMAP.replace("@PORT@", Integer.toString(plain.getPort())));
+                IMAP.replace("@TLS@", tls).replace("@PORT@", Integer.toString(plain.getPort())));
         Files.writeString(configuration.resolve("usersrepository.xml"), USERS);
     }
 
-    private List<String> command(CassandraNode cassandra) {
-        InetSocketAddress address = cassandra.contactPoint();
+    private List<String> command(
+            InetSocketAddress address, String datacenter, List<String> accounts) {
         String driver = "-Ddatastax-java-driver.";
         return List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -118,8 +155,8 @@ public final class James implements MailServer {
                 directory.toString(),
                 address.getAddress().getHostAddress(),
                 Integer.toString(address.getPort()),
-                cassandra.datacenter(),
-                TestAccount.NAME,
+                datacenter,
+                String.join(",", accounts),
                 TestAccount.PASSWORD);
     }
 

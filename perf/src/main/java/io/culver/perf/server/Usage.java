@@ -40,6 +40,15 @@ public final class Usage {
         }
     }
 
+    /** The usage of a running process whose syncs are not counted. */
+    public static Usage of(long pid) {
+        return new Usage(
+                ProcessHandle.of(pid)
+                        .orElseThrow(
+                                () -> new IllegalStateException("process " + pid + " has ended")),
+                0);
+    }
+
     Usage(ProcessHandle root, long syncs) {
         this.syncs = syncs;
         Stream.concat(Stream.of(root), root.descendants()).forEach(this::add);

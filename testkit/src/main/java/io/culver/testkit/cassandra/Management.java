@@ -127,6 +127,22 @@ public final class Management implements AutoCloseable {
         }
     }
 
+    /** Merges all SSTables of each table of a keyspace, as {@code nodetool compact} does. */
+    public void compact(String keyspace) throws IOException {
+        try {
+            var _ =
+                    beans.invoke(
+                            new ObjectName(STORAGE),
+                            "forceKeyspaceCompaction",
+                            new Object[] {false, keyspace, new String[0]},
+                            new String[] {
+                                "boolean", String.class.getName(), String[].class.getName()
+                            });
+        } catch (JMException e) {
+            throw new IOException("cannot compact " + keyspace, e);
+        }
+    }
+
     @Override
     public void close() throws IOException {
         connector.close();

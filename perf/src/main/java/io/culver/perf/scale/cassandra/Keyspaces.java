@@ -11,9 +11,12 @@ import io.culver.testkit.cassandra.CassandraNode;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 
 /** Reads and writes the keyspaces of a Cassandra node directly. */
 public final class Keyspaces implements AutoCloseable {
@@ -114,6 +117,31 @@ public final class Keyspaces implements AutoCloseable {
                         "SELECT name FROM " + keyspace + ".registry WHERE section = ?", section)
                 .all()
                 .size();
+    }
+
+    /** The options of compression of each table, by its name. */
+    public Map<String, Map<String, String>> compression(String keyspace) {
+        Map<String, Map<String, String>> tables = new TreeMap<>();
+        String select =
+                "SELECT table_name, compression FROM system_schema.tables WHERE keyspace_name = ?";
+        for (var row : session.execute(select, keyspace)) {
+            tables.put(
+                    Objects.requireNonNull(row.getString(0)),
+                    Objects.requireNonNull(row.getMap(1, String.class, String.class)));
+        }
+        return tables;
+    }
+
+    /** Sets how much of a table is compressed together, and keeps its compressor. */
+    public void setChunkLength(String keyspace, String table, int kibibytes) {
+        var options = new TreeMap<>(Objects.requireNonNull(compression(keyspace).get(table)));
+        options.put("chunk_length_in_kb", Integer.toString(kibibytes));
+        String text =
+                options.entrySet().stream()
+                        .map(it -> "'%s': '%s'".formatted(it.getKey(), it.getValue()))
+                        .collect(Collectors.joining(", "));
+        session.execute(
+                "ALTER TABLE %s.%s WITH compression = {%s}".formatted(keyspace, table, text));
     }
 
     public void drop(String keyspace) {

@@ -1,0 +1,109 @@
+package io.culver.perf.cluster;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.culver.sample.MailGenerator;
+import io.culver.transfer.mailfile.FoundFolder;
+import io.culver.transfer.mailfile.FoundMessage;
+import io.culver.transfer.mailfile.MailSource;
+import io.culver.transfer.mailfile.MailVisitor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The mail of a run. No message is repeated, as copies would compress too well. */
+final class Corpus {
+    static final int MESSAGES = 2_000;
+
+    private static final Pattern WORD = Pattern.compile("(?<= )[a-z]{6,10}(?= )");
+    private static final Pattern FROM = Pattern.compile("(?md)^>*From ");
+
+    /** Each character is an octet. */
+    private final List<String> messages = new ArrayList<>();
+
+    /** Takes the first messages of a file, or generates them. */
+    Corpus(Optional<Path> mbox) throws IOException {
+        if (mbox.isPresent()) {
+            MailSource.of(mbox.get(), Clock.systemUTC()).read(new Collector());
+        } else {
+            var generator = new MailGenerator(new Random(1));
+            while (messages.size() < MESSAGES) {
+                messages.add(new String(generator.next().octets(), ISO_8859_1));
+            }
+        }
+        if (messages.size() < MESSAGES) {
+            throw new IllegalArgumentException(
+                    "--mail needs " + MESSAGES + " messages, but the file has " + messages.size());
+        }
+    }
+
+    /** A message for each number. Repeated ones differ in a field, so none looks like a retry. */
+    byte[] message(int number) {
+        String copy = number < MESSAGES ? "" : "X-Copy: " + number / MESSAGES + "\r\n";
+        return (copy + messages.get(number % MESSAGES)).getBytes(ISO_8859_1);
+    }
+
+    double meanOctets() {
+        return messages.stream().mapToInt(String::length).average().orElseThrow();
+    }
+
+    /** Words that occur in the mail, in a random order that is the same in each run. */
+    List<String> words() {
+        List<String> words =
+                messages.stream()
+                        .flatMap(it -> WORD.matcher(it).results())
+                        .map(MatchResult::group)
+                        .distinct()
+                        .collect(Collectors.toCollection(ArrayList::new));
+        Collections.shuffle(words, new Random(1));
+        return words;
+    }
+
+    /** Writes all messages as an mbox file, as if they had been received this long ago. RFC 4155 */
+    void write(Path mbox, Duration age) throws IOException {
+        String date =
+                DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ENGLISH)
+                        .format(Instant.now().minus(age).atOffset(ZoneOffset.UTC));
+        try (var out = Files.newBufferedWriter(mbox, ISO_8859_1)) {
+            for (String message : messages) {
+                out.write("From eve@example.com " + date + "\r\n");
+                out.write(FROM.matcher(message).replaceAll(">$0"));
+                out.write(message.endsWith("\n") ? "\r\n" : "\r\n\r\n");
+            }
+        }
+    }
+
+    private final class Collector implements MailVisitor {
+        @Override
+        public void folder(FoundFolder folder) {}
+
+        @Override
+        public void message(FoundMessage message) {
+            if (messages.size() < MESSAGES) {
+                messages.add(new String(message.octets().toArray(), ISO_8859_1));
+            }
+        }
+
+        @Override
+        public void damaged(String where, String reason) {
+            throw new IllegalArgumentException(where + ": " + reason);
+        }
+
+        @Override
+        public void progress(long octets) {}
+    }
+}

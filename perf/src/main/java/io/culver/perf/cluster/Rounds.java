@@ -1,0 +1,132 @@
+package io.culver.perf.cluster;
+
+import io.culver.perf.report.Samples;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Measures one row. The servers take turns, in the opposite order in every second round. */
+final class Rounds implements AutoCloseable {
+    static final int MEASURED = 3;
+
+    /** For what a server does after its response, such as a checkpoint or a login's history. */
+    private static final Duration AFTERMATH = Duration.ofMillis(150);
+
+    private static final Duration IDLING = Duration.ofMillis(400);
+
+    private final Ring ring;
+    private final Duration length;
+    private final List<Entrant> entrants = new ArrayList<>();
+
+    private record Entrant(
+            Subject subject, Work work, List<Figures> idleCores, List<Figures> rounds) {}
+
+    Rounds(Bench bench) {
+        ring = bench.ring();
+        length = Duration.ofMillis(bench.options().isQuick() ? 500 : 2_000);
+    }
+
+    void add(Subject subject, Work work) {
+        entrants.add(new Entrant(subject, work, new ArrayList<>(), new ArrayList<>()));
+    }
+
+    /**
+     * Returns the costs of a unit, by server.
+     *
+     * @param end the warm-up is cut short so that the measured rounds end at about this time
+     */
+    Map<String, Figures> measure(Instant end) throws IOException, InterruptedException {
+        warmUp(end);
+        for (int i = 0; i < MEASURED; i++) {
+            idle();
+        }
+        for (int i = 0; i < MEASURED; i++) {
+            for (Entrant it : i % 2 == 0 ? entrants : entrants.reversed()) {
+                it.rounds.add(round(it));
+            }
+        }
+        Map<String, Figures> costs = new LinkedHashMap<>();
+        for (Entrant it : entrants) {
+            Samples all = Figures.samples(it.rounds, Figures.ALL);
+            costs.put(
+                    it.subject.name(),
+                    Figures.median(it.rounds)
+                            .plus(Figures.LEAST, all.min())
+                            .plus(Figures.MOST, all.max()));
+        }
+        return costs;
+    }
+
+    private void warmUp(Instant end) throws IOException, InterruptedException {
+        while (true) {
+            Instant begin = Instant.now();
+            boolean isSettled = true;
+            boolean hasSupply = true;
+            for (Entrant it : entrants) {
+                isSettled &= round(it).isSettled();
+                hasSupply &= it.work.lastsFor(1 + MEASURED);
+            }
+            Duration rest = Duration.between(begin, Instant.now()).multipliedBy(1L + MEASURED);
+            boolean isEnough = isSettled || Instant.now().plus(rest).isAfter(end);
+            while (!hasSupply && hasUpkeepWithin(rest)) {
+                Thread.sleep(length);
+            }
+            if (!hasSupply || (isEnough && !hasUpkeepWithin(rest))) {
+                return;
+            }
+        }
+    }
+
+    /** The upkeep of one server would count for all, as they share Cassandra. */
+    private boolean hasUpkeepWithin(Duration time) throws IOException {
+        for (Entrant it : entrants) {
+            if (it.subject.hasUpkeepWithin(time)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void idle() throws InterruptedException {
+        List<Stopwatch> watches = entrants.stream().map(this::stopwatch).toList();
+        Thread.sleep(IDLING);
+        for (int i = 0; i < watches.size(); i++) {
+            entrants.get(i).idleCores.add(watches.get(i).read().cores());
+        }
+    }
+
+    /** Counters are read outside the measured time, as a page of metrics is work, too. */
+    private Figures round(Entrant it) throws IOException, InterruptedException {
+        it.work.prepareRound();
+        Thread.sleep(AFTERMATH);
+        Figures before = it.subject.counts().plus(ring.written());
+        Stopwatch watch = stopwatch(it);
+        int units = it.work.round(length);
+        Thread.sleep(AFTERMATH);
+        Figures times = watch.read().beyond(Figures.median(it.idleCores));
+        return it.subject
+                .counts()
+                .plus(ring.written())
+                .minus(before)
+                .plus(times)
+                .times(1.0 / units);
+    }
+
+    private Stopwatch stopwatch(Entrant it) {
+        Map<Long, String> processes = new HashMap<>(ring.processes());
+        processes.putAll(it.subject.processes());
+        return new Stopwatch(processes);
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (Entrant it : entrants) {
+            it.work.close();
+        }
+    }
+}
