@@ -70,9 +70,9 @@ import org.apache.james.server.core.configuration.Configuration;
 import org.apache.james.utils.DataProbeImpl;
 
 /**
- * James's IMAP server with mail, quotas and access rights on Cassandra, and with one account, which
- * is in memory. James's own program for this is not published, so this replaces the mail store of
- * its server for tests.
+ * James's IMAP server with mail, quotas and access rights on Cassandra, and with accounts that are
+ * in memory. James's own program for this is not published, so this replaces the mail store of its
+ * server for tests.
  */
 public final class JamesOnCassandra extends AbstractModule {
     private final CqlSession session;
@@ -85,7 +85,7 @@ public final class JamesOnCassandra extends AbstractModule {
      * Starts the server, and prints {@code ready}.
      *
      * @param arguments a directory with the folder {@code conf}, the address, port and data center
-     *     of a Cassandra node, the account's name and password
+     *     of a Cassandra node, the accounts' names with commas between them, and their password
      */
     public static void main(String[] arguments) throws Exception {
         var node = new InetSocketAddress(arguments[1], Integer.parseInt(arguments[2]));
@@ -105,7 +105,9 @@ public final class JamesOnCassandra extends AbstractModule {
                                 new ProtocolHandlerModule(),
                                 new IMAPServerModule());
         server.start();
-        server.getProbe(DataProbeImpl.class).addUser(arguments[4], arguments[5]);
+        for (String name : arguments[4].split(",", -1)) {
+            server.getProbe(DataProbeImpl.class).addUser(name, arguments[5]);
+        }
         System.out.println("ready");
     }
 
