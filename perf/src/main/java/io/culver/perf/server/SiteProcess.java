@@ -83,6 +83,7 @@ public final class SiteProcess implements RunningSite {
         return link;
     }
 
+    /** Needs {@code culver.management.enabled}. */
     public Metrics metrics() throws IOException {
         return Metrics.read(managementPort);
     }

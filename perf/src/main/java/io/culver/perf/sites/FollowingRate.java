@@ -24,9 +24,15 @@ import java.util.TreeMap;
 record FollowingRate(Sites sites, int accounts) {
     private static final Duration ROUND_TRIP = Duration.ofMillis(100);
 
-    /** Idle passes would slow the first copy down, and blur the counts. */
-    private static final Map<String, Object> FEW_PASSES =
-            Map.of("culver.mailbox.swept-accounts-per-second", 0, "culver.site.pause", "5s");
+    /** More idle passes would slow the first copy down, and blur the counts. */
+    private static final Map<String, Object> KEYS =
+            Map.of(
+                    "culver.management.enabled",
+                    true,
+                    "culver.mailbox.swept-accounts-per-second",
+                    0,
+                    "culver.site.pause",
+                    "5s");
 
     /** The last one counts. */
     private static final int ROUNDS = 3;
@@ -61,10 +67,8 @@ record FollowingRate(Sites sites, int accounts) {
         List<String> names = Sites.names(0, accounts);
         try (CqlProxy ofPrimary = CqlProxy.before(cassandra);
                 CqlProxy ofStandby = CqlProxy.before(cassandra);
-                SiteProcess primary =
-                        sites.start(sites.keyspace(ofPrimary.address()), Sites.NO_SWEEPING);
-                SiteProcess standby =
-                        sites.start(sites.keyspace(ofStandby.address()), FEW_PASSES)) {
+                SiteProcess primary = sites.start(sites.keyspace(ofPrimary.address()), KEYS);
+                SiteProcess standby = sites.start(sites.keyspace(ofStandby.address()), KEYS)) {
             primary.addAccounts(names);
             standby.follow(primary);
             primary.awaitComplete();
