@@ -244,9 +244,13 @@ public final class AccountService implements AutoCloseable {
         return passwords;
     }
 
-    /** Sets who is notified of the changes that this node makes, by whatever call. */
+    /** Adds a listener for the changes that this node makes, by whatever call. */
     public void onCredentialChange(CredentialChange.Listener listener) {
         credentials.onChange(listener);
+    }
+
+    public CredentialRepository credentials() {
+        return credentials;
     }
 
     public AppPasswords appPasswords() {

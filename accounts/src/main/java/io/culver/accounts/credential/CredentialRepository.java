@@ -10,19 +10,20 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
 /** Reads and writes each {@link ExtraCredential}: encodes it for the store, and decodes it. */
 public final class CredentialRepository {
     private final CredentialStore store;
-    private volatile CredentialChange.Listener listener = (_, _, _) -> {};
+    private final List<CredentialChange.Listener> listeners = new CopyOnWriteArrayList<>();
 
     public CredentialRepository(CredentialStore store) {
         this.store = store;
     }
 
-    public void onChange(CredentialChange.Listener other) {
-        listener = other;
+    public void onChange(CredentialChange.Listener listener) {
+        listeners.add(listener);
     }
 
     /** Reports a change that is stored. To be called before sessions are ended, which can fail. */
@@ -31,7 +32,7 @@ public final class CredentialRepository {
     }
 
     void announce(AccountId account, CredentialChange change, String name) {
-        listener.changed(account, change, name);
+        listeners.forEach(it -> it.changed(account, change, name));
     }
 
     /** All credentials of an account: one read of the store. */

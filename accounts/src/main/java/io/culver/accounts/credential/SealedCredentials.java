@@ -67,7 +67,7 @@ public final class SealedCredentials implements CredentialStore {
         return keys.seal(credential.value(), place(account, credential));
     }
 
-    private StoredCredential open(AccountId account, StoredCredential sealed) {
+    public StoredCredential open(AccountId account, StoredCredential sealed) {
         return sealed.with(
                 keys.open(sealed.value(), place(account, sealed))
                         .orElseThrow(() -> keyMissing(account)));

@@ -51,11 +51,13 @@ public final class Groups {
         this.registry = store.registry();
     }
 
-    private static AccountId groupsOf(AccountId user) {
+    /** The id under which a user has a record for each of their groups. */
+    public static AccountId groupsOf(AccountId user) {
         return SharingRecords.derived("groups", user.toString());
     }
 
-    private static AccountId usersOf(GroupName group) {
+    /** The id under which a group has a record for each of its users. */
+    public static AccountId usersOf(GroupName group) {
         return SharingRecords.derived("users", group.value());
     }
 
@@ -87,7 +89,7 @@ public final class Groups {
     }
 
     /** The groups of a user as they are recorded. */
-    private Set<GroupName> recorded(AccountId user) {
+    public Set<GroupName> recorded(AccountId user) {
         return records.owners(List.of(groupsOf(user)), AccountLimits.SHARING_ACCOUNTS).stream()
                 .flatMap(it -> group(it).stream())
                 .collect(Collectors.toSet());

@@ -368,4 +368,12 @@ public final class HostedDomains {
     public void watch(DirectoryWatcher watcher) {
         directory.watch(watcher);
     }
+
+    /**
+     * As {@link AccountDirectory#add}, for an account that another site has accepted. It is
+     * counted, and never refused for a limit.
+     */
+    public boolean addBeyondLimits(DirectoryEntry entry) {
+        return directory.addBeyondLimits(entry);
+    }
 }

@@ -123,6 +123,13 @@ final class LimitedDirectory implements AccountDirectory {
                 .isPresent();
     }
 
+    boolean addBeyondLimits(DirectoryEntry entry) {
+        var change = DomainUsageUpdates.Change.none(entry.account(), List.of(entry.login()));
+        Optional<DirectoryEntry> added = Optional.of(entry);
+        return changing(
+                change, added, () -> watched(Optional.empty(), added, () -> all.add(entry), true));
+    }
+
     void watch(DirectoryWatcher watcher) {
         watchers.add(watcher);
     }

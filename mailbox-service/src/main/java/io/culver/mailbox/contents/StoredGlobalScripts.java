@@ -96,7 +96,7 @@ public final class StoredGlobalScripts {
         return decode(rows.find(ROW));
     }
 
-    private static GlobalScripts decode(Optional<IndexManifest> row) {
+    public static GlobalScripts decode(Optional<IndexManifest> row) {
         if (row.isEmpty()) {
             return GlobalScripts.NONE;
         }

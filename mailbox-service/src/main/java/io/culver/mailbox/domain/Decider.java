@@ -12,6 +12,8 @@ import io.culver.model.QuotaSetting;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -53,10 +55,24 @@ public final class Decider {
                             "The answer to the first attempt may have been dropped"));
         }
         try {
-            return decide(state, history, time, actor, request, standard);
+            return decide(state, history, time, actor, request, new QuotaCheck(state, standard));
         } catch (MailException refusal) {
             return new Decision.Refuse(refusal);
         }
+    }
+
+    /** See {@link OpenCommit#addRescued}. Refuses by throwing. */
+    public static Decision decideRescued(
+            AccountState state, RecentChanges history, Instant time, Request request) {
+        if (request instanceof Request.SetMetadata it
+                && it.values().keySet().stream().allMatch(RescueMark::isStoredIn)) {
+            // Also if the user's own annotations have taken all room.
+            return new Decision.Write(
+                    new Change.MetadataChanged(
+                            Optional.empty(), new TreeMap<>(it.values()), Optional.empty()));
+        }
+        var unlimited = new QuotaCheck(state.with(Map.of()), () -> QuotaLimits.NONE);
+        return decide(state, history, time, new Actor.Owner(), request, unlimited);
     }
 
     private static Decision repeated(OpWindow.Remembered answered, Request request) {
@@ -76,9 +92,8 @@ public final class Decider {
             Instant time,
             Actor actor,
             Request request,
-            Supplier<QuotaLimits> standard) {
+            QuotaCheck quota) {
         new Permissions(state, actor).check(request);
-        QuotaCheck quota = new QuotaCheck(state, standard);
         MailboxDecisions mailboxes = new MailboxDecisions(state, time, quota);
         MessageDecisions messages = new MessageDecisions(state, history, quota, actor);
         return switch (request) {

@@ -61,7 +61,9 @@ final class MetadataDecisions {
     }
 
     private Decision setOnAccount(SortedMap<AnnotationName, Optional<Octets>> requested) {
-        if (requested.containsKey(ADMIN) || requested.containsKey(AnnotationName.SPECIAL_USE)) {
+        if (requested.containsKey(ADMIN)
+                || requested.keySet().stream().anyMatch(RescueMark::isStoredIn)
+                || requested.containsKey(AnnotationName.SPECIAL_USE)) {
             throw new MailException(
                     MailError.PERMISSION_DENIED, "Users cannot set this annotation");
         }

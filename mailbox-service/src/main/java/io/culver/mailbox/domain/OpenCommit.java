@@ -36,6 +36,12 @@ public interface OpenCommit {
      */
     Answer add(Request request);
 
+    /**
+     * The same for what another site has acknowledged: no quota applies, and it can set a {@link
+     * RescueMark}.
+     */
+    Answer addRescued(Request request);
+
     /** Takes back the entries of these steps if they throw. */
     void atomically(Runnable steps);
 }

@@ -113,18 +113,22 @@ final class DecidedGroup {
     /** Decides a request. Its entry has the digest of {@code remembered}. */
     private Answer add(
             PendingRequest pending, Attempt attempt, Request request, Request remembered) {
-        return switch (Decider.decide(
-                state,
-                history,
-                attempt,
-                time,
-                pending.actor(),
-                request,
-                () -> environment.standardQuota(account))) {
+        Decision decision =
+                Decider.decide(
+                        state,
+                        history,
+                        attempt,
+                        time,
+                        pending.actor(),
+                        request,
+                        () -> environment.standardQuota(account));
+        return add(pending, attempt.op(), decision, remembered);
+    }
+
+    private Answer add(PendingRequest pending, OpId op, Decision decision, Request remembered) {
+        return switch (decision) {
             case Decision.Write(var change) ->
-                    write(
-                            new Entry(attempt.op(), remembered, time, pending.actor(), change),
-                            pending);
+                    write(new Entry(op, remembered, time, pending.actor(), change), pending);
             case Decision.Nothing(var answer) -> answer;
             case Decision.Refuse(var refusal) -> throw refusal;
         };
@@ -174,6 +178,13 @@ final class DecidedGroup {
                         "The account has changed since the first attempt");
             }
             return answer;
+        }
+
+        @Override
+        public Answer addRescued(Request request) {
+            Decision decision = Decider.decideRescued(state, history, time, request);
+            return DecidedGroup.this.add(
+                    pending, new OpId(environment.newId()), decision, pending.request());
         }
 
         @Override
