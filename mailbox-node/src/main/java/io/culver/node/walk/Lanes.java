@@ -19,6 +19,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /**
  * Runs the job of one walk on many accounts at once, and reports the results in the order in which
@@ -31,8 +32,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class Lanes implements AutoCloseable {
     private final NodeJobs jobs;
     private final AccountJob job;
-    private final String argument;
-    private final WalkListener listener;
 
     /** By the node that runs the job; the key of this node is empty. */
     private final Map<Optional<String>, ExecutorService> lanes = new HashMap<>();
@@ -44,21 +43,19 @@ final class Lanes implements AutoCloseable {
 
     private long added;
 
-    Lanes(NodeJobs jobs, AccountJob job, String argument, WalkListener listener) {
+    Lanes(NodeJobs jobs, AccountJob job) {
         this.jobs = jobs;
         this.job = job;
-        this.argument = argument;
-        this.listener = listener;
     }
 
     /**
      * Queues the job for an account. If the walk is far ahead, waits for the oldest visit and
      * reports it.
      */
-    void add(DirectoryOrder.Listed account) {
-        var visit = new Visit(++added, account);
+    void add(JobOrder order, Consumer<News> onNews, Consumer<News> onEnd) {
+        var visit = new Visit(++added, order, onNews, onEnd);
         unreported.add(visit);
-        Optional<String> node = jobs.otherNode(job, account.account());
+        Optional<String> node = jobs.otherNode(job, order.account());
         lanes.computeIfAbsent(node, _ -> newLane()).execute(visit);
         if (unreported.size() > WalkLimits.AHEAD) {
             unreported.remove().report();
@@ -89,7 +86,9 @@ final class Lanes implements AutoCloseable {
      */
     private final class Visit implements Runnable {
         private final long number;
-        private final DirectoryOrder.Listed account;
+        private final JobOrder order;
+        private final Consumer<News> onNews;
+        private final Consumer<News> onEnd;
 
         /**
          * The news with a note that are not reported yet. An empty element marks the end of the
@@ -105,16 +104,17 @@ final class Lanes implements AutoCloseable {
 
         private volatile Optional<RuntimeException> failure = Optional.empty();
 
-        Visit(long number, DirectoryOrder.Listed account) {
+        Visit(long number, JobOrder order, Consumer<News> onNews, Consumer<News> onEnd) {
             this.number = number;
-            this.account = account;
+            this.order = order;
+            this.onNews = onNews;
+            this.onEnd = onEnd;
         }
 
         @Override
         public void run() {
             try {
                 requireWanted();
-                var order = new JobOrder(account.account(), Optional.of(account.login()), argument);
                 jobs.run(job, order, this::receive);
             } catch (RuntimeException e) {
                 fail(e);
@@ -127,7 +127,7 @@ final class Lanes implements AutoCloseable {
 
         private void fail(RuntimeException cause) {
             failure = Optional.of(cause);
-            if (!meansDeleted(cause)) {
+            if (!meansDeleted(order, cause)) {
                 lastWanted.accumulateAndGet(number, Math::min);
             }
         }
@@ -167,11 +167,11 @@ final class Lanes implements AutoCloseable {
                 if (news.note().isPresent()) {
                     roomForNotes.release();
                 }
-                listener.news(account.login(), news);
+                onNews.accept(news);
             }
             if (failure.isEmpty()) {
-                listener.ended(account.login(), totals, account.position());
-            } else if (!meansDeleted(failure.orElseThrow())) {
+                onEnd.accept(totals);
+            } else if (!meansDeleted(order, failure.orElseThrow())) {
                 throw failure.orElseThrow();
             }
         }
@@ -192,8 +192,9 @@ final class Lanes implements AutoCloseable {
     }
 
     /** An account that was deleted after it was listed is skipped, and the walk continues. */
-    private static boolean meansDeleted(RuntimeException failure) {
-        return failure instanceof MailException refusal
+    private static boolean meansDeleted(JobOrder order, RuntimeException failure) {
+        return order.login().isPresent()
+                && failure instanceof MailException refusal
                 && refusal.error() == MailError.NO_SUCH_ACCOUNT;
     }
 

@@ -16,5 +16,11 @@ final class WalkLimits {
     /** How soon a thread that waits notices the end of its command. */
     static final Duration WAIT = Duration.ofMillis(500);
 
+    /**
+     * Ranges of slices for each node: enough to spread them evenly, and to repeat little after an
+     * interruption.
+     */
+    static final int RANGES_PER_NODE = 16;
+
     private WalkLimits() {}
 }
