@@ -21,6 +21,12 @@ public interface Output {
     /** Prints each line of a text file as a {@link #note}, and deletes the file. */
     void notes(StoredFile file);
 
+    /**
+     * Moves a text file to a path of the command's machine. If that fails, prints it as {@link
+     * #notes}.
+     */
+    void save(StoredFile file, String path);
+
     /** Moves a bar on standard error. */
     void progress(String title, long done, long total);
 

@@ -1,5 +1,7 @@
 package io.culver.node.site;
 
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -9,21 +11,21 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import io.culver.node.api.StoredFile;
+import io.culver.node.api.StoredFiles;
 import io.culver.node.api.WrongUsage;
 import io.culver.node.site.link.FormerPrimary;
+import io.culver.node.site.rescue.CommandFile;
+import io.culver.node.site.rescue.RescueLimits;
 import io.culver.node.site.rescue.Rescued;
 import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.FormerSites;
 import io.culver.node.site.standby.StandbyNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Set;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Can be repeated: it skips the accounts that are rescued. */
+/** Can be repeated: each account records what it has got. */
 @Description(
         name = "site rescue",
         right = Right.SYSTEM,
@@ -33,7 +35,7 @@ import org.slf4j.LoggerFactory;
         atStandby = true,
         text = {
             "Fetches the mail that only the former primary has, after a forced promotion.",
-            "It lists other changes that were lost, such as new passwords. The former primary stops serving."
+            "It repeats lost revocations, and gives commands for the other lost changes. The former primary stops serving."
         })
 public record RescueSite(
         @Argument(option = "--preview", text = "Shows what it would do, and changes no mail.")
@@ -49,10 +51,14 @@ public record RescueSite(
                         label = "FILE",
                         text =
                                 "With --from: what 'site add' has printed there, if that site refuses this one.")
-                Optional<StoredFile> invitation)
+                Optional<StoredFile> invitation,
+        @Argument(
+                        option = "--commands",
+                        label = "FILE",
+                        text =
+                                "Writes those commands to this file. Not for a task, which has them as its file.")
+                Optional<String> commands)
         implements Operation<SiteTopic, RescueSite.Progress> {
-    private static final Logger log = LoggerFactory.getLogger(RescueSite.class);
-    private static final int NAMED = 200;
 
     public RescueSite {
         from.ifPresent(OtherSite::requireAddress);
@@ -64,9 +70,30 @@ public record RescueSite(
     /**
      * The progress, and the result.
      *
-     * @param outcomes the first 200, in the result; changed passwords come first
+     * @param outcomes the first 200, in the result
+     * @param file the commands that repeat the other lost changes, if there are any
+     * @param due the ids of the former primaries whose rescue is still due
      */
-    public record Progress(boolean done, long messages, long failed, List<Rescued> outcomes) {}
+    public record Progress(
+            boolean done,
+            long messages,
+            long failed,
+            List<Rescued> outcomes,
+            Optional<StoredFile> file,
+            List<String> due) {
+        static Progress after(long messages) {
+            return new Progress(false, messages, 0, List.of(), Optional.empty(), List.of());
+        }
+    }
+
+    @Override
+    public void checkEarly(Call<SiteTopic> on) {
+        if (commands.isPresent()) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "arguments.commands: a task has the commands as its file: see 'culver task download'");
+        }
+    }
 
     @Override
     public Audit audit() {
@@ -89,33 +116,21 @@ public record RescueSite(
     private Progress openAndRescue(Call<SiteTopic> on, Consumer<Progress> report) {
         var sites = new FormerSites(on.topic().node());
         FormerPrimary old = sites.open(from, invitation.map(it -> OtherSite.read(on.topic(), it)));
-        Progress result = rescue(on.topic().node(), old, report);
-        if (!preview && result.failed() == 0) {
-            sites.close(old);
+        StandbyNode node = on.topic().node();
+        StoredFiles files = on.topic().others().transfers().files();
+        try (var lost =
+                new CommandFile(() -> files.create(on.caller(), "lost-changes.sh", Set.of()))) {
+            var rescue =
+                    new SiteRescue(
+                            node, old, preview, lost::add, it -> report.accept(Progress.after(it)));
+            SiteRescue.Sums sums = rescue.run(on.topic().rescueWalk(), on.caller().name());
+            Optional<StoredFile> file = lost.finish();
+            if (!preview && sums.failed() == 0) {
+                sites.close(old);
+            }
+            List<String> due = node.here().formers().due().stream().map(FormerPrimary::id).toList();
+            return new Progress(true, sums.messages(), sums.failed(), sums.outcomes(), file, due);
         }
-        return result;
-    }
-
-    private Progress rescue(StandbyNode node, FormerPrimary old, Consumer<Progress> report) {
-        var messages = new AtomicLong();
-        var failed = new AtomicLong();
-        List<Rescued> named = new ArrayList<>();
-        new SiteRescue(node, old, preview)
-                .run(some -> {
-                    for (Rescued it : some) {
-                        messages.addAndGet(it.messages());
-                        failed.addAndGet(it.failure().isPresent() ? 1 : 0);
-                        log.atInfo()
-                                .addKeyValue("outcome", it.toString())
-                                .addKeyValue("preview", preview)
-                                .log("Rescue has found a difference");
-                        if (named.size() < NAMED) {
-                            named.add(it);
-                        }
-                    }
-                    report.accept(new Progress(false, messages.get(), failed.get(), List.of()));
-                });
-        return new Progress(true, messages.get(), failed.get(), named);
     }
 
     @Override
@@ -125,8 +140,11 @@ public record RescueSite(
             return;
         }
         for (Rescued it : result.outcomes()) {
+            it.remarks().forEach(remark -> out.line("%s: %s", it.name(), remark));
             if (!it.lost().isEmpty()) {
-                out.line("%s: lost, repeat by hand: %s", it.name(), String.join("; ", it.lost()));
+                out.line(
+                        "%s: not as at the former primary: %s",
+                        it.name(), String.join("; ", it.lost()));
             }
             if (it.copied()) {
                 out.line("%s: a new account with %d messages", it.name(), it.messages());
@@ -137,12 +155,23 @@ public record RescueSite(
             }
             it.failure().ifPresent(reason -> out.failure(it.name() + ": " + reason));
         }
-        if (result.outcomes().size() == NAMED) {
-            out.line("the log of the mailbox node names the others");
+        if (result.outcomes().size() == RescueLimits.NAMED) {
+            out.line("the logs of the mailbox nodes name the others");
         }
         if (result.failed() > 0) {
             out.failure(result.failed() + " accounts are not rescued");
         }
+        if (result.file().isEmpty()) {
+            commands.ifPresent(
+                    it -> out.line("no other change needs a command, so %s is not written", it));
+        } else if (commands.isPresent()) {
+            out.save(result.file().get(), commands.get());
+        } else {
+            out.notes(result.file().get());
+        }
         out.line("%d messages %s", result.messages(), preview ? "would be rescued" : "rescued");
+        if (!preview && !result.due().isEmpty()) {
+            out.line("still due: the rescue from %s", String.join(", ", result.due()));
+        }
     }
 }

@@ -28,6 +28,9 @@ import io.culver.node.site.link.SiteNetwork;
 import io.culver.node.site.primary.PrimaryCommands;
 import io.culver.node.site.primary.ServedPrimary;
 import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.rescue.RangeRescue;
+import io.culver.node.site.rescue.RescueParts;
+import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.ReinitWalk;
 import io.culver.node.site.standby.SiteParts;
 import io.culver.node.site.standby.StandbyCommands;
@@ -38,6 +41,7 @@ import io.culver.node.site.store.SiteStore;
 import io.culver.node.site.store.StoredSuspension;
 import io.culver.node.task.TaskTopic;
 import io.culver.node.transfer.TransferTopic;
+import io.culver.node.walk.job.AccountJob;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import java.time.Instant;
@@ -86,6 +90,7 @@ public final class SiteTopic implements Topic {
     private final SiteRounds rounds;
     private final ReinitWalk reinit;
     private final RestoreJobs restoreJobs;
+    private final AccountJob rescue;
 
     public SiteTopic(MailboxService core, SiteStore here, SiteConfig config, Neighbours others) {
         this.others = others;
@@ -120,11 +125,15 @@ public final class SiteTopic implements Topic {
                         core.accounts().accounts().deletion(),
                         core.accounts().actingUsers(),
                         others.past());
+        here.later().watch(core.accounts());
+        var parts = RescueParts.of(node, core.accounts(), others.events().receivers()::remove);
+        rescue = others.transfers().all().jobs().offer(RangeRescue.job(parts));
         restrict(here);
         here.site().onNewRole(this::enter);
     }
 
     private void restrict(SiteStore here) {
+
         core.copy().holdWhile(() -> !here.site().known().serves());
         core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
         StoredSuspension suspension = here.suspension();
@@ -205,6 +214,11 @@ public final class SiteTopic implements Topic {
 
     RestoreJobs restoreJobs() {
         return restoreJobs;
+    }
+
+    SiteRescue.Walk rescueWalk() {
+        return (argument, from, listener) ->
+                others.transfers().all().walkSlices(rescue, argument, from, listener);
     }
 
     Neighbours others() {

@@ -3,10 +3,12 @@ package io.culver.node.site;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.AccountsConfig;
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.MailboxServiceConfig;
 import io.culver.mailbox.NodeEnvironment;
@@ -21,10 +23,12 @@ import io.culver.mailbox.owner.Pause;
 import io.culver.mailbox.peer.Peers;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.mailbox.search.TextSearch;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.LogPositions;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.store.memory.MemoryStore;
 import io.culver.model.AccountId;
+import io.culver.model.AclIdentifier;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
 import io.culver.model.EmailId;
@@ -35,9 +39,12 @@ import io.culver.model.MessageRow;
 import io.culver.model.ModSeq;
 import io.culver.model.OpId;
 import io.culver.model.QuotaLimits;
+import io.culver.model.Rights;
+import io.culver.model.RightsChange;
 import io.culver.model.SearchCriteria;
 import io.culver.model.Secret;
 import io.culver.model.Span;
+import io.culver.model.UidSet;
 import io.culver.node.NodeCatalogue;
 import io.culver.node.api.TextForms;
 import io.culver.node.backup.Renewals;
@@ -51,6 +58,8 @@ import io.culver.node.site.link.SiteNetwork;
 import io.culver.node.site.primary.PrimaryCommands;
 import io.culver.node.site.primary.ServedPrimary;
 import io.culver.node.site.primary.ShippedContents;
+import io.culver.node.site.rescue.RangeRescue;
+import io.culver.node.site.rescue.RescueParts;
 import io.culver.node.site.rescue.Rescued;
 import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.Comparison;
@@ -60,6 +69,9 @@ import io.culver.node.site.standby.StandbyNode;
 import io.culver.node.site.standby.StandbyPass;
 import io.culver.node.site.store.SiteRecords;
 import io.culver.node.site.store.SiteStore;
+import io.culver.node.walk.SliceRange;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.JobOrder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.nio.ByteBuffer;
@@ -77,6 +89,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -173,6 +188,7 @@ final class SimulatedSite implements AutoCloseable {
                         new Semaphore(1),
                         clock,
                         "");
+        here.later().watch(core.accounts());
         here.site().onNewRole(_ -> core.mail().owners().evictAll());
     }
 
@@ -183,15 +199,31 @@ final class SimulatedSite implements AutoCloseable {
 
     /** As {@code site rescue}. Returns what has failed. */
     List<Rescued> rescue() {
+        return rescue(_ -> {}).outcomes().stream().filter(it -> it.failure().isPresent()).toList();
+    }
+
+    SiteRescue.Sums rescue(Consumer<String> commands) {
         var sites = new FormerSites(node);
         FormerPrimary old = sites.open(Optional.empty(), Optional.empty());
-        List<Rescued> failed = new ArrayList<>();
-        new SiteRescue(node, old, false).run(failed::addAll);
-        failed.removeIf(it -> it.failure().isEmpty());
-        if (failed.isEmpty()) {
+        SiteRescue.Sums sums =
+                new SiteRescue(node, old, false, commands, _ -> {})
+                        .run(this::walk, Optional.empty());
+        if (sums.failed() == 0) {
             sites.close(old);
         }
-        return failed;
+        return sums;
+    }
+
+    /** On the caller's thread, so that a seed decides the order. */
+    private void walk(
+            Function<SliceRange, String> argument, int from, SliceRange.Listener listener) {
+        AccountJob job = RangeRescue.job(RescueParts.of(node, core.accounts(), _ -> {}));
+        for (SliceRange range : SliceRange.divide(from, 2)) {
+            job.run(
+                    new JobOrder(SharingRecords.NOBODY, Optional.empty(), argument.apply(range)),
+                    listener::news);
+            listener.ended(range);
+        }
     }
 
     String fingerprint() {
@@ -252,12 +284,61 @@ final class SimulatedSite implements AutoCloseable {
         var _ = node.owners().owner(account).execute(new OpId(node.newId()), request);
     }
 
+    Groups groups() {
+        return core.accounts().accounts().groups();
+    }
+
+    /** As SETACL. */
+    void share(AccountId account, MailboxName mailbox, String with, String rights) {
+        AclIdentifiers identifiers = core.mail().identifiers();
+        AclIdentifier user = identifiers.find(account, new LoginName(with.replaceFirst("^-", "")));
+        LoginName owner =
+                accounts().stream()
+                        .filter(it -> it.account().equals(account))
+                        .findAny()
+                        .orElseThrow()
+                        .login();
+        identifiers.record(user, account, owner, state(account));
+        execute(
+                account,
+                new Request.SetAcl(
+                        mailbox,
+                        user,
+                        with.startsWith("-"),
+                        new RightsChange.Replace(Rights.parse(rights))));
+    }
+
+    /** Expunges the messages with such a text. */
+    void expunge(AccountId account, Predicate<String> isChosen) {
+        for (MailboxState mailbox : state(account).mailboxes()) {
+            UidSet.Builder uids = UidSet.builder();
+            rows(mailbox).stream()
+                    .filter(it -> isChosen.test(text(account, it.email())))
+                    .forEach(it -> uids.add(it.uid()));
+            execute(
+                    account,
+                    new Request.RemoveMessages(mailbox.id(), mailbox.uidValidity(), uids.build()));
+        }
+    }
+
+    /** Creates the mailbox if it is missing. */
+    void file(AccountId account, MailboxName mailbox, String text) {
+        if (state(account).mailbox(mailbox).isEmpty()) {
+            execute(account, new Request.CreateMailbox(mailbox, Optional.empty()));
+        }
+        append(account, mailbox, text);
+    }
+
     void deliver(AccountId account, String text) {
+        append(account, MailboxName.INBOX, text);
+    }
+
+    private void append(AccountId account, MailboxName mailbox, String text) {
         byte[] octets = text.getBytes(StandardCharsets.US_ASCII);
         Upload upload =
                 core.mail()
                         .appends()
-                        .begin(account, Attempt.first(new OpId(node.newId())), MailboxName.INBOX);
+                        .begin(account, Attempt.first(new OpId(node.newId())), mailbox);
         upload.start(new DataSize(octets.length), Flags.NONE, Optional.empty());
         upload.write(ByteBuffer.wrap(octets));
         var _ = upload.commit();

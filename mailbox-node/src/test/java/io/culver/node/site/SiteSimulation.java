@@ -390,8 +390,7 @@ final class SiteSimulation {
         act(primary, 6, true);
         act(standby, 3, false);
         act(primary, 3, true);
-        var _ = unkindly(primary::rescue);
-        assertEquals(List.of(), primary.rescue());
+        new SimulatedRescue(standby, primary, rule, witness, random).run(clock, this::unkindly);
         witness.checkMail(primary);
         pair();
         count("rescue");

@@ -485,15 +485,4 @@ class StandbyRulesTest {
                 inbox.uidValidity(),
                 standby.state(ADA).requireMailbox(MailboxName.INBOX).uidValidity());
     }
-
-    @Test
-    void rescuesNoMessageThatTheMtaHasDeliveredAgain() {
-        primary.deliver(ADA, "twice");
-        primary.deliver(ADA, "once");
-        standby.asStandby.setPaused(true);
-        var _ = standby.asStandby.force(false);
-        standby.deliver(ADA, "twice");
-        var _ = standby.rescue();
-        assertEquals(List.of("first", "once", "twice"), texts(ADA));
-    }
 }

@@ -16,6 +16,7 @@ import io.culver.model.AccountId;
 import io.culver.model.Flag;
 import io.culver.model.FlagChange;
 import io.culver.model.Flags;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.MessageRow;
@@ -77,6 +78,8 @@ final class Users {
             account = chosen.get().account();
             if (random.nextInt(3) == 0) {
                 administer(site, chosen.get(), free, deletes);
+            } else if (random.nextInt(5) == 0) {
+                share(site, account);
             } else {
                 changeMail(site, account);
             }
@@ -113,7 +116,9 @@ final class Users {
             SimulatedSite site, DirectoryEntry entry, Optional<LoginName> free, boolean deletes) {
         AccountStore store = site.core.accounts().store();
         AccountId account = entry.account();
-        Octets value = Octets.wrap(("v" + ++count).getBytes(StandardCharsets.US_ASCII));
+        String administrator =
+                "{\"name\":\"a\",\"id\":\"%s\",\"tokenHash\":\"none\"}".formatted(++count);
+        Octets value = Octets.wrap(administrator.getBytes(StandardCharsets.US_ASCII));
         switch (random.nextInt(deletes ? 9 : 8)) {
             case 0, 1, 2, 3 ->
                     free.ifPresent(it ->
@@ -148,6 +153,34 @@ final class Users {
                 witness.deleted(account);
             }
         }
+    }
+
+    /**
+     * Changes who reads the archive, and files a message in it or in a mailbox that inherits from
+     * it.
+     */
+    private void share(SimulatedSite site, AccountId account) {
+        var archive = new MailboxName("Archive");
+        var group = new GroupName("team");
+        Optional<LoginName> guest =
+                any(
+                        site.accounts().stream()
+                                .filter(it -> !it.account().equals(account))
+                                .map(DirectoryEntry::login)
+                                .toList());
+        String name = guest.map(LoginName::value).orElse("nobody");
+        String with =
+                any(List.of(name, "-" + name, "$team", "$team", "$team", "-$team", "anyone"))
+                        .orElseThrow();
+        site.share(account, archive, with, random.nextInt(4) == 0 ? "" : "lr");
+        if (guest.isPresent() && site.groups().users(group).contains(guest.get())) {
+            site.groups().remove(group, guest.get());
+        } else {
+            guest.ifPresent(it -> site.groups().add(group, it));
+        }
+        String text = "Subject: " + ++count + "\r\n\r\nText\r\n";
+        site.file(account, random.nextInt(3) == 0 ? new MailboxName("Archive/Old") : archive, text);
+        witness.delivered(account, text);
     }
 
     private void changeMail(SimulatedSite site, AccountId account) {

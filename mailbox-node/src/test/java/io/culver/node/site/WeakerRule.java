@@ -17,5 +17,15 @@ enum WeakerRule {
     /** Programs are shown the gap, but no new mod-sequences on old messages. */
     NO_RESTAMP,
     /** A site that has missed a term skips as any other. */
-    MISSED_TERM_AS_USUAL
+    MISSED_TERM_AS_USUAL,
+    /** A repeated rescue knows only the messages that the account has now. */
+    RESCUE_WITHOUT_RECORD,
+    /** A rescue compares deliveries with their trace fields. */
+    RESCUE_BY_ALL_OCTETS,
+    /** A rescue takes it that a moved message is here. */
+    RESCUE_WITHOUT_MOVES,
+    /** A rescue takes this site's rights for those of the former primary. */
+    RESCUE_BY_OWN_RIGHTS,
+    /** The same for groups. */
+    RESCUE_BY_OWN_GROUPS
 }

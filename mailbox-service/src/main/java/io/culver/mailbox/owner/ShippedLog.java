@@ -143,11 +143,17 @@ public final class ShippedLog {
                 it.replay(Optional.empty(), (before, _, _) -> it.entry(before.seq()).isEmpty()));
     }
 
-    /** The state after this entry; absent if it is not retained. */
-    public Optional<AccountState> upTo(ModSeq last) {
-        return Optional.of(
-                        past(it -> it.replay(Optional.empty(), (_, seq, _) -> !seq.isAfter(last))))
-                .filter(it -> it.seq().equals(last));
+    /**
+     * Passes all retained entries to the visitor, maybe more than once. Returns the state at which
+     * it stops.
+     */
+    public AccountState replay(PastVisitor visitor) {
+        return past(it -> it.replay(Optional.empty(), visitor));
+    }
+
+    /** Absent unless this entry is retained. */
+    public Optional<EntryId> entry(ModSeq seq) {
+        return past(it -> it.hashOf(seq)).map(hash -> new EntryId(seq, hash));
     }
 
     /** As {@link AccountOwner#at}. */

@@ -226,7 +226,7 @@ public record SiteStorms(Sites sites, Storms storms, RandomGenerator random) {
     }
 
     private static void rescue(RunningSite site) {
-        var all = new RescueSite(false, Optional.empty(), Optional.empty());
+        var all = new RescueSite(false, Optional.empty(), Optional.empty(), Optional.empty());
         require(site.run(all).failed() == 0, "accounts are not rescued");
     }
 }

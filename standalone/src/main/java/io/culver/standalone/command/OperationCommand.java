@@ -21,6 +21,7 @@ import io.culver.node.grpc.OperationsClient;
 import io.culver.node.sieve.CheckScript;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.config.ScriptFiles;
+import io.culver.transfer.grpc.PackedAccount;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
@@ -323,6 +324,19 @@ final class OperationCommand implements Callable<Integer>, Output {
     @Override
     public void note(String text) {
         TerminalText.println(spec.commandLine().getErr(), text);
+    }
+
+    @Override
+    public void save(StoredFile file, String path) {
+        try (AdministrationClient connection = RunningService.connect(spec)) {
+            var client = new OperationsClient(connection.channel());
+            PackedAccount.writeFile(Path.of(path), to -> client.download(file.value()).writeTo(to));
+            line("written to %s", path);
+            var _ = connection.run(new DeleteFile(file.value()));
+        } catch (IOException _) {
+            notes(file);
+            failure("cannot write " + path + "; its lines are above");
+        }
     }
 
     @Override

@@ -59,6 +59,7 @@ abstract class WholeAccountContract {
                     "notice-XYZ",
                     "site-used-XYZ",
                     "site-rescued-XYZ",
+                    "site-changed ACCOUNT",
                     "tasks-of ACCOUNT",
                     "import-source",
                     "import-source/HASH");

@@ -246,10 +246,13 @@ final class Site implements AutoCloseable {
      * refusal.
      */
     Ended run(String command) {
+        return run(List.of(command.split(" ")));
+    }
+
+    Ended run(List<String> command) {
         String[] words =
                 Stream.concat(
-                                Stream.of(command.split(" "))
-                                        .map(it -> it.replace("PASSWORD", PASSWORD)),
+                                command.stream().map(it -> it.replace("PASSWORD", PASSWORD)),
                                 Stream.of("--data=" + data))
                         .toArray(String[]::new);
         var output = new StringWriter();

@@ -233,7 +233,7 @@ class StandbyTest {
         assertServesNobody(first);
         String follow = second.invite();
         assertRefused(first, follow, "first run 'culver site rescue'");
-        assertHas(second.must("site rescue"), BOB + ": lost, repeat by hand: password");
+        assertHas(second.must("site rescue"), BOB + ": revocation: the password was changed");
         assertHas(second.must("site rescue"), "0 messages rescued");
         first.must(follow);
         SiteSwitch.hand(second, first);

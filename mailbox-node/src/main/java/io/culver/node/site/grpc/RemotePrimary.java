@@ -11,12 +11,14 @@ import io.culver.model.Octets;
 import io.culver.node.api.TextForms;
 import io.culver.node.site.codec.SiteAccountCodec;
 import io.culver.node.site.codec.SitePassCodec;
+import io.culver.node.site.codec.SurveyCodec;
 import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.SiteNetwork;
+import io.culver.node.site.link.Survey;
 import io.culver.node.transfer.move.AccountPart;
 import io.culver.proto.GrpcErrors;
 import io.culver.proto.IdCodec;
@@ -278,6 +280,25 @@ public final class RemotePrimary implements Primary {
     public List<Primary.Summary> compare(List<Primary.Summary> own) {
         SiteKeys differing = call(PATIENCE, it -> it.compare(SitePassCodec.encode(own)));
         return SitePassCodec.decode(differing);
+    }
+
+    @Override
+    public Survey survey(List<RecordKey> keys) {
+        SiteKeys request =
+                SitePassCodec.encode(keys.stream().map(Primary.Summary::absent).toList());
+        return call(PATIENCE, it -> surveyIfKnown(it, request))
+                .orElseGet(() -> Survey.oneByOne(this, keys));
+    }
+
+    private static Optional<Survey> surveyIfKnown(SitesGrpc.SitesBlockingStub site, SiteKeys keys) {
+        try {
+            return Optional.of(SurveyCodec.decode(site.survey(keys)));
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                throw failure;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override

@@ -8,9 +8,11 @@ import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.site.codec.SiteAccountCodec;
 import io.culver.node.site.codec.SitePassCodec;
+import io.culver.node.site.codec.SurveyCodec;
 import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
 import io.culver.node.transfer.grpc.AccountPartBatches;
 import io.culver.proto.IdCodec;
 import io.culver.proto.NumberCodec;
@@ -32,6 +34,7 @@ import io.culver.proto.mailbox.v1.SiteNumbers;
 import io.culver.proto.mailbox.v1.SiteRow;
 import io.culver.proto.mailbox.v1.SiteSnapshot;
 import io.culver.proto.mailbox.v1.SiteState;
+import io.culver.proto.mailbox.v1.SiteSurvey;
 import io.culver.proto.mailbox.v1.SitesGrpc;
 import io.culver.proto.mailbox.v1.SteerSiteRequest;
 import io.culver.proto.server.Unary;
@@ -50,6 +53,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The gRPC service {@code culver.mailbox.v1.Sites}. */
 public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
@@ -216,6 +220,13 @@ public final class SitesGrpcService extends SitesGrpc.SitesImplBase {
     @Override
     public void compare(SiteKeys request, StreamObserver<SiteKeys> response) {
         answer(response, it -> SitePassCodec.encode(it.compare(SitePassCodec.decode(request))));
+    }
+
+    @Override
+    public void survey(SiteKeys request, StreamObserver<SiteSurvey> response) {
+        Supplier<List<RecordKey>> keys =
+                () -> SitePassCodec.decode(request).stream().map(Primary.Summary::key).toList();
+        answer(response, it -> SurveyCodec.encode(it.survey(keys.get())));
     }
 
     @Override

@@ -232,6 +232,9 @@ public interface Primary extends AutoCloseable {
      */
     void markRescued(AccountId account);
 
+    /** Returns many accounts and records for a rescue, without entries and maybe without UIDLs. */
+    Survey survey(List<RecordKey> keys);
+
     /**
      * Returns the former primaries that the site knows of; none if it runs version 0.4.
      *

@@ -1,5 +1,6 @@
 package io.culver.node.site.primary;
 
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountSnapshot;
@@ -9,6 +10,7 @@ import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.EntryId;
+import io.culver.model.GroupName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -21,6 +23,7 @@ import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteRole;
+import io.culver.node.site.link.Survey;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.link.Unsent;
 import io.culver.node.site.store.ChangeList;
@@ -39,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Answers one caller of the port. A call of the standby writes no mail.
@@ -340,6 +344,17 @@ public record ServedPrimary(
         boolean wasListed = here().changes().has(differing.key());
         here().changes().add(differing.key());
         return !wasListed;
+    }
+
+    @Override
+    public Survey survey(List<RecordKey> keys) {
+        var _ = checked();
+        var groups = new Groups(here().plainAccounts());
+        Function<AccountId, Optional<Set<GroupName>>> groupsOf =
+                it -> Optional.of(groups.recorded(it));
+        return new Survey(
+                Together.map(keys, key -> Survey.Found.at(this, key, groupsOf)),
+                Optional.of(here().rows().standbyReport().time()));
     }
 
     @Override

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a rescue has done for one account or record, or would do.
+ * What a rescue has done for one account or record.
  *
- * @param messages that only the former primary had
- * @param renumbered messages that it had expunged or moved, and that get a new UID
- * @param lost other changes, which the operator may want to repeat
- * @param failure why it is not rescued
+ * @param renumbered messages that have a new UID, as they were moved or expunged at the former
+ *     primary
+ * @param lost what a copied account lacks
  * @param copied whether only the former primary had the account
+ * @param remarks the revocations that were repeated, and the mail that was kept from other readers
  */
 public record Rescued(
         String name,
@@ -18,17 +18,30 @@ public record Rescued(
         long renumbered,
         List<String> lost,
         Optional<String> failure,
-        boolean copied) {
-    Rescued(
-            String name,
-            long messages,
-            long renumbered,
-            List<String> lost,
-            Optional<String> failure) {
-        this(name, messages, renumbered, lost, failure, false);
+        boolean copied,
+        List<String> remarks) {
+    boolean isNothing() {
+        return messages == 0
+                && renumbered == 0
+                && lost.isEmpty()
+                && failure.isEmpty()
+                && !copied
+                && remarks.isEmpty();
     }
 
-    boolean isNothing() {
-        return messages == 0 && renumbered == 0 && lost.isEmpty() && failure.isEmpty() && !copied;
+    /** Keeps the list within its bound. A failure takes the place of a success. */
+    void addTo(List<Rescued> named) {
+        if (isNothing() || named.contains(this)) {
+            return;
+        }
+        if (named.size() == RescueLimits.NAMED && failure.isPresent()) {
+            named.reversed().stream()
+                    .filter(it -> it.failure.isEmpty())
+                    .findFirst()
+                    .ifPresent(named::remove);
+        }
+        if (named.size() < RescueLimits.NAMED) {
+            named.add(this);
+        }
     }
 }

@@ -1,170 +1,191 @@
 package io.culver.node.site.rescue;
 
-import io.culver.mailbox.contents.Upload;
-import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.domain.DiscardedMail;
 import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewMessage;
+import io.culver.mailbox.domain.OpenCommit;
 import io.culver.mailbox.domain.Request;
-import io.culver.mailbox.owner.AccountOwner;
-import io.culver.model.AccountId;
-import io.culver.model.Attempt;
-import io.culver.model.DataSize;
-import io.culver.model.EmailId;
+import io.culver.model.Flag;
+import io.culver.model.Flags;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
+import io.culver.model.MailboxId;
 import io.culver.model.MailboxName;
-import io.culver.model.OpId;
-import io.culver.node.site.link.Primary;
-import io.culver.node.site.link.SiteLimits;
-import io.culver.node.site.standby.ContentCheck;
-import io.culver.node.site.standby.StandbyNode;
-import io.culver.node.transfer.move.AccountPart;
-import java.nio.ByteBuffer;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
+import io.culver.model.UidSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
- * Appends messages of a former primary to one account, unless the same octets have arrived since
- * the fork. So it can be repeated, and an MTA's second delivery counts. For one use.
+ * Brings the lost messages of one account, each in a commit whose {@link Mark} covers it. For one
+ * use.
  */
 final class RescuedMessages {
-    private final StandbyNode node;
-    private final AccountId account;
-    private final boolean isPreview;
-    private final Map<String, Integer> arrived = new HashMap<>();
-    private final Deque<LostWork.Placed> left = new ArrayDeque<>();
-    private @Nullable ContentCheck check;
-    private Optional<Upload> upload = Optional.empty();
-    private long appended;
-    private long unreadable;
+    private final Rescue rescue;
+    private final Fork fork;
+    private final MarkedLog log;
+    private final Findings findings;
+    private final Roaring64Bitmap present;
+    private final Arrivals arrivals;
 
-    RescuedMessages(StandbyNode node, AccountId account, boolean isPreview) {
-        this.node = node;
-        this.account = account;
-        this.isPreview = isPreview;
+    RescuedMessages(Rescue rescue, Fork fork, MarkedLog log, Findings findings) {
+        this.rescue = rescue;
+        this.fork = fork;
+        this.log = log;
+        this.findings = findings;
+        present = NewContents.of(fork.now());
+        arrivals = new Arrivals(rescue.node().store(), log.account(), fork.arrived());
+    }
+
+    /** Fails with {@code CORRUPTION} afterwards if some could not be read. */
+    void bring(List<LostMessage> all) {
+        Map<MailboxId, List<LostMessage>> byMailbox = new LinkedHashMap<>();
+        all.forEach(
+                it -> byMailbox.computeIfAbsent(it.mailbox().id(), _ -> new ArrayList<>()).add(it));
+        // An earlier attempt's messages count as arrivals, and must not stand for their twins.
+        batches(all.stream().filter(it -> !log.mark().lacks(it.place()) && it.origin().isEmpty()))
+                .forEach(this::useUpArrivals);
+        for (List<LostMessage> ofMailbox : byMailbox.values()) {
+            batches(ofMailbox.stream().filter(it -> log.mark().lacks(it.place())))
+                    .forEach(this::bringBatch);
+        }
+        requireUnreadableUpTo(0, log.mark());
+    }
+
+    private static List<List<LostMessage>> batches(Stream<LostMessage> messages) {
+        return messages.gather(Gatherers.windowFixed(RescueLimits.PER_COMMIT)).toList();
+    }
+
+    private static void requireUnreadableUpTo(int most, Mark mark) {
+        if (mark.unreadable().size() > most) {
+            throw new MailException(
+                    MailError.CORRUPTION,
+                    "The former primary cannot read %s of its messages: run 'culver account verify --content' there"
+                            .formatted(mark.unreadable().size()));
+        }
+    }
+
+    private void useUpArrivals(List<LostMessage> handled) {
+        try (var contents = new FetchedContents(rescue, log.account())) {
+            contents.fetch(handled.stream().map(LostMessage::email).distinct().toList(), false);
+            for (LostMessage it : handled) {
+                var _ = contents.find(it.email()).map(this::hasArrived);
+            }
+        }
+    }
+
+    private boolean hasArrived(FetchedContents.Fetched content) {
+        return arrivals.take(content.envelope(), content.digest());
+    }
+
+    /** A message that was only moved is missing, too, if no copy is left here. */
+    private boolean isMissing(LostMessage message) {
+        return message.origin().isEmpty() || !present.contains(message.email().value());
     }
 
     /**
-     * Returns how many it has appended. Fails with {@code CORRUPTION} afterwards if some could not
-     * be read.
+     * The move is repeated, or a message that was taken out of Junk would expire. None leads into
+     * Junk or Trash.
      */
-    long append(Primary former, LostWork work, AccountState now) {
-        List<LostWork.Placed> wanted = work.added();
-        Set<DataSize> sizes =
-                wanted.stream().map(it -> it.message().size()).collect(Collectors.toSet());
-        new LostWork(work.fork(), now)
-                .added().stream()
-                        .map(LostWork.Placed::message)
-                        .filter(it -> sizes.contains(it.size()))
-                        .flatMap(it ->
-                                node
-                                        .store()
-                                        .messages()
-                                        .get(account, List.of(it.email()))
-                                        .found()
-                                        .values()
-                                        .stream())
-                        .forEach(it -> arrived.merge(it.decode().sha256(), 1, Integer::sum));
-        Set<EmailId> emails = new LinkedHashSet<>();
-        for (LostWork.Placed it : wanted) {
-            if (emails.size() == SiteLimits.PER_CALL || emails.contains(it.message().email())) {
-                fetch(former, emails);
-            }
-            emails.add(it.message().email());
-            left.add(it);
-        }
-        fetch(former, emails);
-        if (unreadable > 0) {
-            throw new MailException(
-                    MailError.CORRUPTION,
-                    "%s messages are rescued, and the former primary cannot read %s more"
-                            .formatted(appended, unreadable));
-        }
-        return appended;
+    private boolean isToMove(LostMessage message) {
+        return message.origin()
+                        .filter(it ->
+                                it.isIn(fork.now())
+                                        && !it.mailbox().id().equals(message.mailbox().id()))
+                        .isPresent()
+                && DiscardedMail.kindOf(fork.there(), message.mailbox()).isEmpty();
     }
 
-    private void fetch(Primary former, Set<EmailId> emails) {
+    private void bringBatch(List<LostMessage> batch) {
+        try (var contents = new FetchedContents(rescue, log.account())) {
+            contents.fetch(
+                    batch.stream()
+                            .filter(this::isMissing)
+                            .map(LostMessage::email)
+                            .distinct()
+                            .toList(),
+                    !rescue.isPreview());
+            Mark next = log.mark();
+            List<LostMessage> coming = new ArrayList<>();
+            for (LostMessage it : batch) {
+                Optional<FetchedContents.Fetched> content = contents.find(it.email());
+                next = next.after(it.place(), isMissing(it) && content.isEmpty());
+                if (isMissing(it)
+                        ? content.isPresent() && !hasArrived(content.get())
+                        : isToMove(it)) {
+                    coming.add(it);
+                }
+            }
+            requireUnreadableUpTo(RescueLimits.UNREADABLE, next);
+            long appended = coming.stream().filter(this::isMissing).count();
+            if (coming.isEmpty() || rescue.isPreview()) {
+                log.commit(next, _ -> {});
+            } else {
+                commit(next, coming, contents);
+                findings.renumbered += coming.size() - appended;
+            }
+            findings.messages += appended;
+        }
+    }
+
+    private void commit(Mark next, List<LostMessage> coming, FetchedContents contents) {
+        MailboxState former = coming.getFirst().mailbox();
+        var targets = new Targets(rescue, log, fork.there());
+        Optional<MailboxState> counterpart = targets.counterpart(former);
+        MailboxState target = counterpart.orElseGet(targets::aside);
+        List<NewMessage> appended =
+                coming.stream()
+                        .filter(this::isMissing)
+                        .map(it -> contents.use(it.message()))
+                        .toList();
+        List<LostMessage> moved =
+                coming.stream()
+                        .filter(it -> !isMissing(it))
+                        .flatMap(it -> it.origin().stream())
+                        .toList();
+        log.commit(
+                next,
+                commit -> {
+                    MailboxState now = commit.state().requireMailbox(target.id());
+                    MarkedLog.requireUnchanged(now.acl().equals(target.acl()));
+                    moved.forEach(it -> move(commit, it, now.name()));
+                    appended.forEach(it -> append(commit, it, now.name()));
+                });
+        contents.announce(log.current().seq());
+        String remark =
+                "mail of %s is in %s, where nobody else reads it"
+                        .formatted(former.name(), target.name());
+        if (counterpart.isEmpty() && !findings.remarks.contains(remark)) {
+            findings.remarks.add(remark);
+        }
+    }
+
+    private static void move(OpenCommit commit, LostMessage origin, MailboxName target) {
+        MarkedLog.requireUnchanged(origin.isIn(commit.state()));
+        var _ =
+                commit.addRescued(
+                        new Request.MoveMessages(
+                                origin.mailbox().id(), UidSet.of(origin.uid()), target));
+    }
+
+    private static void append(OpenCommit commit, NewMessage message, MailboxName target) {
         try {
-            if (!emails.isEmpty()) {
-                former.contents(account, List.copyOf(emails), this::take);
+            var _ = commit.addRescued(new Request.AppendMessages(target, List.of(message)));
+        } catch (MailException refusal) {
+            if (refusal.error() != MailError.LIMIT) {
+                throw refusal;
             }
-        } finally {
-            abandon();
+            // The keywords of both sites together can be too many.
+            Flags plain = Flags.copyOf(message.flags().stream().filter(Flag::isSystem).toList());
+            var _ =
+                    commit.addRescued(
+                            new Request.AppendMessages(target, List.of(message.withFlags(plain))));
         }
-        unreadable += left.size();
-        left.clear();
-        emails.clear();
-    }
-
-    private void abandon() {
-        upload.ifPresent(Upload::discard);
-        upload = Optional.empty();
-        check = null;
-    }
-
-    private void take(AccountPart.Content piece) {
-        if (piece.first() == 0) {
-            begin(piece);
-        }
-        ContentCheck begun = check;
-        if (begun == null) {
-            return;
-        }
-        begun.take(piece)
-                .ifPresent(plain -> upload.ifPresent(it -> it.write(ByteBuffer.wrap(plain))));
-        if (begun.isWhole()) {
-            var _ = upload.map(Upload::commit);
-            upload = Optional.empty();
-            check = null;
-            left.remove();
-            appended++;
-        }
-    }
-
-    private void begin(AccountPart.Content piece) {
-        abandon();
-        for (; !left.element().message().email().equals(piece.email()); left.remove()) {
-            unreadable++;
-        }
-        var begun = new ContentCheck(account, piece);
-        if (arrived.merge(begun.meta().sha256(), -1, Integer::sum) >= 0) {
-            left.remove();
-            return;
-        }
-        check = begun;
-        if (!isPreview) {
-            NewMessage message = left.element().message();
-            Upload next =
-                    node.core()
-                            .appends()
-                            .begin(
-                                    account,
-                                    Attempt.first(new OpId(node.newId())),
-                                    target(left.element().mailbox()));
-            upload = Optional.of(next);
-            next.start(message.size(), message.flags(), Optional.of(message.internalDate()));
-        }
-    }
-
-    /** The same mailbox, also if it was renamed here. */
-    private MailboxName target(MailboxState there) {
-        AccountOwner owner = node.owners().owner(account);
-        AccountState now = owner.current();
-        Optional<MailboxState> here = now.mailbox(there.id()).or(() -> now.mailbox(there.name()));
-        if (here.isEmpty()) {
-            owner.executeAll(
-                    List.of(
-                            new Request.CreateMailbox(there.name(), Optional.empty()),
-                            new Request.Subscribe(there.name())));
-        }
-        return here.orElse(there).name();
     }
 }

@@ -1,96 +1,170 @@
 package io.culver.node.site.rescue;
 
-import io.culver.accounts.store.DirectorySlice;
-import io.culver.mailbox.owner.CallOrigin;
-import io.culver.model.Octets;
-import io.culver.model.Origin;
+import io.culver.model.LoginName;
+import io.culver.node.api.RecordJson;
+import io.culver.node.api.Table;
 import io.culver.node.site.link.FormerPrimary;
-import io.culver.node.site.link.Primary;
-import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
-import io.culver.node.site.link.Together;
 import io.culver.node.site.standby.StandbyNode;
-import java.util.LinkedHashSet;
+import io.culver.node.site.store.SiteSections;
+import io.culver.node.walk.AllAccounts;
+import io.culver.node.walk.SliceRange;
+import io.culver.node.walk.job.News;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.LongConsumer;
 
 /**
- * Rescues all accounts of a former primary: first those that it lists as changed, and then all
- * others, as either store may have gone back.
+ * Leads the rescue from one former primary, which is fenced. It resumes where an earlier one was
+ * interrupted. For one use.
  */
-public record SiteRescue(StandbyNode node, FormerPrimary old, boolean isPreview) {
-    /**
-     * Needs a former primary that is fenced and settled.
-     *
-     * @param out gets a few outcomes at a time, or none
-     */
-    public void run(Consumer<List<Rescued>> out) {
-        Primary former = node.former(old.site());
-        List<Primary.Pending> listed =
-                former.changes(
-                                IntStream.range(0, SiteLimits.PARTS)
-                                        .boxed()
-                                        .collect(Collectors.toSet()))
-                        .pending();
-        Set<RecordKey> records =
-                listed.stream()
-                        .filter(it -> !it.isOfLog())
-                        .map(Primary.Pending::key)
-                        .collect(Collectors.toCollection(LinkedHashSet::new));
-        node.rows().allLeftOut().forEach(it -> records.add(it.key()));
-        Set<RecordKey> first = new LinkedHashSet<>(records);
-        listed.forEach(it -> first.add(it.key()));
-        var room = new Semaphore(SiteLimits.SNAPSHOTS);
-        Origin origin = CallOrigin.current();
-        Function<RecordKey, Rescued> one =
-                key ->
-                        key.isAccount()
-                                ? CallOrigin.during(
-                                        origin,
-                                        () ->
-                                                new AccountRescue(
-                                                                node, former, key.id(), isPreview,
-                                                                room)
-                                                        .run(records.contains(key)))
-                                : ofRow(former, key);
-        Consumer<Stream<RecordKey>> all =
-                keys ->
-                        keys.gather(Gatherers.windowFixed(SiteLimits.AT_ONCE))
-                                .forEach(some ->
-                                        out.accept(
-                                                Together.map(some, one).stream()
-                                                        .filter(it -> !it.isNothing())
-                                                        .toList()));
-        all.accept(first.stream());
-        former.keys(
-                DirectorySlice.ALL,
-                keys ->
-                        all.accept(
-                                keys.stream().filter(it -> it.isAccount() && !first.contains(it))));
+public final class SiteRescue {
+    /** Runs {@link RangeRescue#job} as {@link AllAccounts#walkSlices} does. */
+    public interface Walk {
+        void run(Function<SliceRange, String> argument, int from, SliceRange.Listener listener);
     }
 
-    /** Leaves out the indexes, which follow from other rows. */
-    private Rescued ofRow(Primary former, RecordKey key) {
-        boolean matters =
-                key.kind() != RecordKey.Kind.REGISTRY
-                        || key.section()
-                                .matches("administrator|domain .*|receiver|receivers-of .*");
-        Optional<Octets> there = matters ? former.row(key) : Optional.empty();
-        return new Rescued(
-                key.toString(),
-                0,
-                0,
-                !matters || there.equals(node.records().row(key))
-                        ? List.of()
-                        : List.of(there.isPresent() ? "a change" : "its removal"),
-                Optional.empty());
+    /**
+     * What a rescue has done.
+     *
+     * @param failed zero if all is rescued
+     */
+    public record Sums(long messages, long failed, List<Rescued> outcomes) {}
+
+    /**
+     * The first slice that is not done. Its fields are stored.
+     *
+     * @param rescue names the former primary and this site's promotion: another one may have lost
+     *     what was done
+     */
+    public record Position(String rescue, Stage stage, int slice, long messages) {}
+
+    private static final String ROW = "rescue";
+
+    private final StandbyNode node;
+    private final FormerPrimary former;
+    private final boolean isPreview;
+    private final Consumer<String> commands;
+    private final LongConsumer progress;
+    private final String id;
+    private final List<Rescued> outcomes = new ArrayList<>();
+    private final List<String> lastCommands = new ArrayList<>();
+    private long messages;
+    private long failed;
+
+    /**
+     * Prepares it.
+     *
+     * @param commands gets the lines that repeat the other lost changes
+     * @param progress gets the number of messages now and then, and throws to end the rescue
+     */
+    public SiteRescue(
+            StandbyNode node,
+            FormerPrimary former,
+            boolean isPreview,
+            Consumer<String> commands,
+            LongConsumer progress) {
+        this.node = node;
+        this.former = former;
+        this.isPreview = isPreview;
+        this.commands = commands;
+        this.progress = progress;
+        id = former.site() + " " + former.term() + " " + node.here().site().known().term();
+    }
+
+    public Sums run(Walk walk, Optional<LoginName> by) {
+        Optional<Instant> heard = node.former(former.site()).survey(List.of()).heard();
+        boolean isCertain = isCertain(heard);
+        if (heard.isEmpty()) {
+            commands.accept(
+                    "# The former primary runs 0.4, which does not report who was added to a group.");
+        }
+        Position from =
+                positions()
+                        .findIfSound(ROW)
+                        .filter(it -> it.rescue.equals(id) && !isPreview)
+                        .orElse(new Position(id, Stage.REVOCATIONS, 0, 0));
+        messages = from.messages;
+        for (Stage stage : EnumSet.range(from.stage, Stage.COMMANDS)) {
+            Function<SliceRange, RangeRescue.Order> order =
+                    range ->
+                            new RangeRescue.Order(
+                                    former.site(),
+                                    former.term(),
+                                    isCertain,
+                                    isPreview,
+                                    by,
+                                    stage,
+                                    range);
+            walk.run(
+                    order.andThen(RecordJson::write),
+                    stage == from.stage ? from.slice : 0,
+                    new Reports(stage));
+        }
+        lastCommands.forEach(commands);
+        if (!isPreview) {
+            positions().delete(ROW);
+        }
+        return new Sums(messages, failed, outcomes);
+    }
+
+    /**
+     * Both sites must have had the same records, all changes here must have notes, and the former
+     * primary must not be an older backup of itself.
+     */
+    private boolean isCertain(Optional<Instant> heard) {
+        if (!node.here().later().areComplete(former) || former.complete().isEmpty()) {
+            return false;
+        }
+        Instant earliest = former.complete().get().minus(SiteLimits.CLOCKS);
+        return heard.filter(earliest::isAfter).isEmpty();
+    }
+
+    private Table<Position> positions() {
+        return new Table<>(node.rows().registry(), SiteSections.RESCUE.at(), Position.class);
+    }
+
+    private final class Reports implements SliceRange.Listener {
+        private final Stage stage;
+
+        Reports(Stage stage) {
+            this.stage = stage;
+        }
+
+        @Override
+        public void news(News news) {
+            news.note()
+                    .map(it -> RecordJson.readResult(RangeRescue.Report.class, it))
+                    .ifPresent(this::add);
+            progress.accept(messages);
+        }
+
+        private void add(RangeRescue.Report report) {
+            messages += report.messages();
+            // Two stages can fail at the same damage.
+            long repeated =
+                    report.outcomes().stream()
+                            .filter(it -> it.failure().isPresent())
+                            .filter(outcomes::contains)
+                            .count();
+            failed += report.failed() - repeated;
+            report.outcomes().forEach(it -> it.addTo(outcomes));
+            report.commands().forEach(commands);
+            lastCommands.addAll(report.lastCommands());
+        }
+
+        @Override
+        public void ended(SliceRange range) {
+            if (!isPreview && failed == 0 && stage != Stage.COMMANDS) {
+                var _ = positions().deleteIfDamaged(ROW);
+                var next = Optional.of(new Position(id, stage, range.end(), messages));
+                var _ = positions().update(ROW, _ -> next);
+            }
+        }
     }
 }

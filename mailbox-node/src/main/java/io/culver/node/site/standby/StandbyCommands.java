@@ -237,6 +237,9 @@ public record StandbyCommands(StandbyNode node) {
                         node.now(),
                         node.rows().completeness().time().filter(_ -> before.role().isStandby()),
                         renews ? Site.Numbers.RENEWING : Site.Numbers.SKIPPING);
+        if (node.core().node().peers().before(Release.V0_5).isEmpty()) {
+            node.here().later().begin(before.term() + 1);
+        }
         new LostEvents(node.here().plainAccounts().registry(), node.core().node().clock()).record();
         return site().update(site -> inNextTerm(site, before.role()).with(promotion));
     }

@@ -43,6 +43,8 @@ final class GuardedAccounts {
     private record Directory(AccountDirectory all, WriteGuard guard) implements AccountDirectory {
         @Override
         public boolean add(DirectoryEntry entry) {
+            // First, as nobody repeats an addition that has failed after its write.
+            guard.later().note(entry.account(), LaterChanges.ADDED);
             return guard.changeAndGet(entry.account(), () -> all.add(entry));
         }
 
@@ -58,13 +60,20 @@ final class GuardedAccounts {
 
         @Override
         public AccountDirectory.Outcome replace(DirectoryEntry entry, DirectoryEntry next) {
-            return guard.changeAndGet(entry.account(), () -> all.replace(entry, next));
+            AccountDirectory.Outcome outcome =
+                    guard.changeAndGet(entry.account(), () -> all.replace(entry, next));
+            if (outcome == AccountDirectory.Outcome.DONE) {
+                guard.later().replaced(entry, next);
+            }
+            return outcome;
         }
 
         @Override
         public boolean delete(LoginName name, Instant time) {
-            return all.find(name)
-                    .filter(it -> guard.changeAndGet(it.account(), () -> all.delete(name, time)))
+            Optional<DirectoryEntry> found = all.find(name);
+            found.ifPresent(it -> guard.later().deleting(it.account()));
+            return found.filter(
+                            it -> guard.changeAndGet(it.account(), () -> all.delete(name, time)))
                     .isPresent();
         }
 
@@ -117,7 +126,7 @@ final class GuardedAccounts {
 
         @Override
         public boolean add(AccountId account, StoredCredential credential) {
-            return guard.changeAndGet(account, () -> all.add(account, credential));
+            return noted(account, credential.id(), () -> all.add(account, credential));
         }
 
         @Override
@@ -127,7 +136,13 @@ final class GuardedAccounts {
 
         @Override
         public boolean delete(AccountId account, String id) {
-            return guard.changeAndGet(account, () -> all.delete(account, id));
+            return noted(account, id, () -> all.delete(account, id));
+        }
+
+        private boolean noted(AccountId account, String id, Supplier<Boolean> write) {
+            boolean isWritten = guard.changeAndGet(account, write);
+            guard.later().noteIfLive(account, id);
+            return isWritten;
         }
 
         @Override
@@ -181,13 +196,19 @@ final class GuardedAccounts {
 
         @Override
         public void put(AccountId user, SharingRecords.Owner owner) {
+            // A renaming writes the records of a user's groups again, and grants nothing.
+            boolean isNew = guard.later().areNoted() && all.find(user, owner.account()).isEmpty();
             guard.change(
                     () -> RecordKey.ofShare(user, owner.account()), () -> all.put(user, owner));
+            if (isNew) {
+                guard.later().shared(user, owner.account());
+            }
         }
 
         @Override
         public void delete(AccountId user, AccountId owner) {
             guard.change(() -> RecordKey.ofShare(user, owner), () -> all.delete(user, owner));
+            guard.later().shared(user, owner);
         }
 
         @Override
@@ -215,17 +236,25 @@ final class GuardedAccounts {
 
         @Override
         public boolean add(Registry.Row row) {
-            return write(row, () -> all.add(row));
+            return write(row, () -> all.add(row))
+                    && noted(row, LaterChanges.ADDED, Optional.empty());
         }
 
         @Override
         public boolean replace(Registry.Row expected, Octets next) {
-            return write(expected, () -> all.replace(expected, next));
+            return write(expected, () -> all.replace(expected, next))
+                    && noted(expected, LaterChanges.CHANGED, Optional.of(next));
         }
 
         @Override
         public boolean delete(Registry.Row expected) {
-            return write(expected, () -> all.delete(expected));
+            return write(expected, () -> all.delete(expected))
+                    && noted(expected, LaterChanges.CHANGED, Optional.empty());
+        }
+
+        private boolean noted(Registry.Row row, String part, Optional<Octets> next) {
+            guard.later().written(row, part, next);
+            return true;
         }
 
         private boolean write(Registry.Row row, Supplier<Boolean> write) {

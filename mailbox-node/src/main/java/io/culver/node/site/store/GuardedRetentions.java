@@ -3,6 +3,7 @@ package io.culver.node.site.store;
 import io.culver.mailbox.store.RetentionSetting;
 import io.culver.mailbox.store.RetentionSettings;
 import io.culver.model.AccountId;
+import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import java.time.Clock;
@@ -21,6 +22,7 @@ record GuardedRetentions(
         RetentionSettings all,
         WriteGuard guard,
         SiteRows rows,
+        FormerPrimaries formers,
         Predicate<AccountId> isCopied,
         Duration history,
         Duration standard,
@@ -34,6 +36,7 @@ record GuardedRetentions(
     @Override
     public void put(AccountId account, RetentionSetting setting) {
         guard.change(account, () -> all.put(account, setting));
+        guard.later().noteIfLive(account, LaterChanges.RETENTION);
     }
 
     @Override
@@ -41,8 +44,24 @@ record GuardedRetentions(
         guard.change(account, () -> all.delete(account));
     }
 
+    /** A rescue needs the state of the fork, and all that has arrived since. */
     @Override
     public Optional<RetentionSetting> inForce(AccountId account) {
+        Optional<RetentionSetting> usual = ofRole(account);
+        Optional<Instant> fork =
+                formers.knownDue().stream().map(FormerPrimary::replaced).min(Instant::compareTo);
+        if (fork.isEmpty()) {
+            return usual;
+        }
+        Duration needed = Duration.between(fork.get(), clock.instant()).plus(SiteLimits.CLOCKS);
+        RetentionSetting own =
+                usual.orElse(new RetentionSetting(Optional.empty(), Instant.EPOCH, Instant.EPOCH));
+        return own.period().orElse(standard).compareTo(needed) >= 0
+                ? usual
+                : Optional.of(new RetentionSetting(Optional.of(needed), own.changed(), own.from()));
+    }
+
+    private Optional<RetentionSetting> ofRole(AccountId account) {
         Site site = guard.site().known();
         Optional<RetentionSetting> own = all.find(account);
         Instant now = clock.instant();

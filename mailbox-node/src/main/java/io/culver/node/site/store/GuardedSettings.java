@@ -44,6 +44,7 @@ final class GuardedSettings {
         @Override
         public void put(AccountId account, ExpirySetting setting) {
             guard.change(account, () -> all.put(account, setting));
+            guard.later().noteIfLive(account, LaterChanges.EXPIRY);
         }
 
         @Override
@@ -75,9 +76,12 @@ final class GuardedSettings {
         }
 
         private boolean write(AccountId row, Supplier<Boolean> write) {
-            return row.equals(StoredGlobalScripts.ROW)
-                    ? guard.changeAndGet(() -> RecordKey.SCRIPTS, write)
-                    : write.get();
+            if (!row.equals(StoredGlobalScripts.ROW)) {
+                return write.get();
+            }
+            boolean isWritten = guard.changeAndGet(() -> RecordKey.SCRIPTS, write);
+            guard.later().note(RecordKey.SCRIPTS.id(), LaterChanges.CHANGED);
+            return isWritten;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.culver.node.site.store;
 
 import static io.culver.storage.catalogue.Fate.Pack.STAYS;
 import static io.culver.storage.catalogue.Fate.Standby.LOCAL;
+import static io.culver.storage.catalogue.Fate.Standby.SHIPPED;
 
 import io.culver.storage.catalogue.Bound;
 import io.culver.storage.catalogue.Erasure;
@@ -63,6 +64,22 @@ public final class SiteSections {
                     Bound.readByName("N / 4,096 at most"),
                     Fate.ofAccount(LOCAL, STAYS, Erasure.WITH_LOG));
 
+    static final Section LATER =
+            new Section(
+                    "site-changed ACCOUNT",
+                    "a part, such as the password",
+                    "the term of a change while a rescue was due; other records have derived ids",
+                    new Bound("the names, groups and credentials that were changed then", "none"),
+                    Fate.ofAccount(SHIPPED, STAYS, Erasure.WITH_LOG));
+
+    public static final Section RESCUE =
+            new Section(
+                    "site-rescue",
+                    "`rescue`",
+                    "where an interrupted rescue resumes",
+                    Bound.readByName("1"),
+                    Fate.ofInstallation(LOCAL, Erasure.NAMES_NOBODY));
+
     static final Section CHANGED_KEYS =
             new Section(
                     "site-key-XYZ",
@@ -72,7 +89,7 @@ public final class SiteSections {
                     Fate.ofInstallation(LOCAL, Erasure.byTopic("in the next pass")));
 
     public static final List<Section> ALL =
-            List.of(SITE, SUSPENSION, PASSES, LEFT_OUT, USED, RESCUED, CHANGED_KEYS);
+            List.of(SITE, SUSPENSION, PASSES, LEFT_OUT, USED, RESCUED, LATER, RESCUE, CHANGED_KEYS);
 
     private SiteSections() {}
 }

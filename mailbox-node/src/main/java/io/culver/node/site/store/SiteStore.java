@@ -28,6 +28,7 @@ public final class SiteStore {
     private final StoredSuspension suspension;
     private final ChangeList changes;
     private final SkippedNumbers numbers;
+    private final LaterChanges later = new LaterChanges(this);
     private final Store guarded;
     private final LoginsByAccountId names;
 
@@ -61,7 +62,7 @@ public final class SiteStore {
                         accounts.directory(),
                         new NameForms(config.accounts().defaultDomain()),
                         node.clock());
-        var guard = new WriteGuard(site, changes);
+        var guard = new WriteGuard(site, changes, later);
         guarded =
                 new Store(
                         new GuardedLog(plain.accountLog(), guard, numbers),
@@ -74,6 +75,7 @@ public final class SiteStore {
                                 plain.retentions(),
                                 guard,
                                 rows,
+                                formers,
                                 this::has,
                                 history,
                                 config.retention(),
@@ -133,6 +135,10 @@ public final class SiteStore {
 
     public ChangeList changes() {
         return changes;
+    }
+
+    public LaterChanges later() {
+        return later;
     }
 
     public SkippedNumbers numbers() {

@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * listed after it is written and before it is acknowledged, see {@link #changeAndGet}. Nothing is
  * listed while the site has no standby.
  */
-record WriteGuard(KnownSite site, ChangeList changes) {
+record WriteGuard(KnownSite site, ChangeList changes, LaterChanges later) {
     /** Returns the site. Fails with {@code UNAVAILABLE} if this thread may not write to it. */
     Site requireWritable() {
         Site recent = site.recent();

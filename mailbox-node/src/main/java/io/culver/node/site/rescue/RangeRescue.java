@@ -1,0 +1,291 @@
+package io.culver.node.site.rescue;
+
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.SharingRecords;
+import io.culver.mailbox.domain.AccountState;
+import io.culver.mailbox.owner.CallOrigin;
+import io.culver.mailbox.sharing.AclIdentifiers;
+import io.culver.mailbox.store.Head;
+import io.culver.mailbox.work.Step;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
+import io.culver.model.Origin;
+import io.culver.node.api.RecordJson;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.Survey;
+import io.culver.node.site.link.Together;
+import io.culver.node.site.store.LaterChanges;
+import io.culver.node.site.store.SettingRow;
+import io.culver.node.site.store.SiteRecords;
+import io.culver.node.walk.SliceRange;
+import io.culver.node.walk.job.AccountJob;
+import io.culver.node.walk.job.News;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one stage for the accounts and records in a range of slices. Any node can do that. For one
+ * use.
+ */
+public final class RangeRescue {
+    private static final Logger log = LoggerFactory.getLogger(RangeRescue.class);
+
+    /**
+     * The argument of the job.
+     *
+     * @param site the id of the former primary
+     * @param certain whether a difference of records without a note of {@link LaterChanges} is a
+     *     change of the lost time
+     * @param by the administrator who has given the command
+     */
+    public record Order(
+            String site,
+            int term,
+            boolean certain,
+            boolean preview,
+            Optional<LoginName> by,
+            Stage stage,
+            SliceRange range) {}
+
+    /**
+     * A note of the job. A stage that changes something sends only one, so a node that repeats the
+     * job hides no failure.
+     *
+     * @param lastCommands those for the end of the file
+     */
+    public record Report(
+            long messages,
+            long failed,
+            List<Rescued> outcomes,
+            List<String> commands,
+            List<String> lastCommands) {}
+
+    private final Rescue rescue;
+    private final Order order;
+    private final Consumer<News> out;
+    private final List<Rescued> outcomes = new ArrayList<>();
+    private final List<LostChange> changes = new ArrayList<>();
+    private long length;
+    private long messages;
+    private long failed;
+
+    private RangeRescue(RescueParts parts, Order order, Consumer<News> out) {
+        rescue = new Rescue(parts, parts.node().former(order.site), order.term, order.preview);
+        this.order = order;
+        this.out = out;
+    }
+
+    /** It mostly waits for the other site, and so keeps no work slot. */
+    public static AccountJob job(RescueParts parts) {
+        return new AccountJob(
+                "rescue",
+                AccountJob.Kind.STORE,
+                RescueLimits.RANGES_AT_ONCE,
+                (job, out) -> {
+                    Order order = RecordJson.readResult(Order.class, job.argument());
+                    Step.pause(0, new RangeRescue(parts, order, out)::run);
+                });
+    }
+
+    /**
+     * Compares everything: the former primary's list of changes lacks what its standby has left
+     * out.
+     */
+    private void run() {
+        Set<RecordKey> there = new LinkedHashSet<>();
+        rescue.former()
+                .keys(
+                        order.range.slices(),
+                        keys -> keys.stream().filter(this::matters).forEach(there::add));
+        if (order.stage == Stage.MAIL) {
+            visit(there.stream().filter(RecordKey::isAccount).toList(), _ -> true);
+            Together.forEach(
+                    there.stream().filter(it -> !it.isAccount()).toList(), this::recordShare);
+        } else {
+            Set<RecordKey> own = new LinkedHashSet<>();
+            rescue.node()
+                    .records()
+                    .keys(
+                            order.range.slices(),
+                            keys -> keys.stream().filter(this::matters).forEach(own::add));
+            // Stores of two kinds have a key in different slices. It is handled in one of them.
+            Set<RecordKey> both = new LinkedHashSet<>(there);
+            both.addAll(own);
+            visit(both, it -> (it.exists() ? there : own).contains(it.key()));
+        }
+        report();
+    }
+
+    private boolean matters(RecordKey key) {
+        if (order.stage == Stage.MAIL) {
+            return key.isAccount() || (key.kind() == RecordKey.Kind.SHARING && !order.preview);
+        }
+        return key.isAccount() || key.equals(RecordKey.SCRIPTS) || SettingRow.of(key).isPresent();
+    }
+
+    private void visit(Collection<RecordKey> keys, Predicate<Survey.Found> isWanted) {
+        var origin = new Origin.Operator(order.by, false);
+        Function<Survey.Found, Findings> step = it -> CallOrigin.during(origin, () -> handle(it));
+        rescue.survey(keys)
+                .forEach(some -> {
+                    Together.map(some.stream().filter(isWanted).toList(), step).forEach(this::add);
+                    out.accept(News.NONE);
+                });
+    }
+
+    private Findings handle(Survey.Found found) {
+        var findings =
+                new Findings(
+                        found.record()
+                                .map(it -> it.entry().login().value())
+                                .orElse(found.key().toString()));
+        try {
+            if (found.damage().isPresent()) {
+                throw new MailException(MailError.CORRUPTION, found.damage().get());
+            }
+            if (found.key().isAccount()) {
+                account(found, findings);
+            } else {
+                take(LostRow.of(rescue, found), findings);
+            }
+        } catch (MailException failure) {
+            fail(failure, findings);
+        } finally {
+            if (!findings.outcome().isNothing()) {
+                log.atInfo()
+                        .addKeyValue("outcome", findings.outcome().toString())
+                        .addKeyValue("preview", order.preview)
+                        .log("Rescue has found a difference");
+            }
+        }
+        return findings;
+    }
+
+    /**
+     * No mail comes while a revocation may be missing. Damage holds up no other account, and the
+     * later stages report it.
+     */
+    private void fail(MailException failure, Findings findings) {
+        if (order.stage != Stage.REVOCATIONS) {
+            findings.failure = Optional.of(String.valueOf(failure.getMessage()));
+        } else if (failure.error() != MailError.CORRUPTION) {
+            throw new MailException(failure.error(), findings.name + ": " + failure.getMessage());
+        }
+    }
+
+    private void account(Survey.Found found, Findings findings) {
+        AccountId id = found.key().id();
+        var account = new AccountRescue(rescue, id, found, findings);
+        Optional<LoginName> login = rescue.here().entry(id).map(DirectoryEntry::login);
+        login.ifPresent(it -> findings.name = it.value());
+        if (order.stage == Stage.MAIL) {
+            account.bringMail();
+            return;
+        }
+        rescue.node()
+                .records()
+                .record(id)
+                .ifPresent(own -> take(new LostRecord(rescue, own).against(found), findings));
+        if (login.isEmpty()) {
+            return;
+        }
+        if (order.stage == Stage.COMMANDS) {
+            account.withFork(
+                    fork -> findings.changes.addAll(LostSettings.of(rescue, login.get(), fork)));
+            return;
+        }
+        try {
+            account.revokeRights();
+        } catch (MailException failure) {
+            log.atDebug()
+                    .addKeyValue("account", id)
+                    .setCause(failure)
+                    .log("Rights not revoked; that is repeated before the account's mail comes");
+        }
+    }
+
+    private void take(List<LostChange> lost, Findings findings) {
+        for (LostChange found : lost) {
+            LostChange change =
+                    order.certain ? found : found.doubted("either site may have changed this");
+            if (order.stage == Stage.REVOCATIONS && change.revocation().isPresent()) {
+                change.revocation().filter(_ -> !order.preview).ifPresent(Runnable::run);
+                findings.remarks.add(
+                        "revocation: " + change.text().replace(findings.name + ": ", ""));
+            } else if (order.stage == Stage.COMMANDS
+                    && (change.revocation().isEmpty() || !order.preview)) {
+                findings.changes.add(change);
+            }
+        }
+    }
+
+    /**
+     * A standby fetches rights apart from the record by which the guest finds the mailbox, and may
+     * have got only the rights.
+     */
+    private void recordShare(RecordKey key) {
+        AccountId user = SiteRecords.id(key.section());
+        AccountId owner = SiteRecords.id(key.name());
+        SharingRecords sharing = rescue.accounts().store().sharing();
+        Optional<DirectoryEntry> entry =
+                sharing.find(user, owner).isPresent()
+                        ? Optional.empty()
+                        : rescue.here().entry(owner);
+        if (entry.isPresent()
+                && rescue.node()
+                        .store()
+                        .accountLog()
+                        .head(owner)
+                        .filter(Head::isOpen)
+                        .isPresent()) {
+            AccountState state = rescue.node().owners().owner(owner).currentOutline();
+            if (AclIdentifiers.shares(state).users().contains(user)) {
+                sharing.put(
+                        user,
+                        new SharingRecords.Owner(
+                                owner, entry.get().login(), state.isSharedAccount()));
+            }
+        }
+    }
+
+    private void add(Findings findings) {
+        messages += findings.messages;
+        failed += findings.failure.isPresent() ? 1 : 0;
+        findings.outcome().addTo(outcomes);
+        for (LostChange change : findings.changes) {
+            changes.add(change);
+            length += change.line().length();
+            if (length >= RescueLimits.REPORT_LENGTH) {
+                report();
+            }
+        }
+    }
+
+    private void report() {
+        out.accept(
+                News.noted(
+                        RecordJson.write(
+                                new Report(
+                                        messages, failed, outcomes, lines(false), lines(true)))));
+        messages = 0;
+        failed = 0;
+        length = 0;
+        outcomes.clear();
+        changes.clear();
+    }
+
+    private List<String> lines(boolean areLast) {
+        return changes.stream().filter(it -> it.isLast() == areLast).map(LostChange::line).toList();
+    }
+}

@@ -1,0 +1,259 @@
+package io.culver.node.site;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.culver.accounts.AccountService;
+import io.culver.accounts.credential.SecondFactors;
+import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.PasswordHash;
+import io.culver.mailbox.domain.Request;
+import io.culver.model.AccessControlList;
+import io.culver.model.AccountId;
+import io.culver.model.LoginName;
+import io.culver.model.MailboxName;
+import io.culver.model.Secret;
+import io.culver.model.login.AppPassword;
+import io.culver.model.sieve.ScriptName;
+import io.culver.model.sieve.UserScripts;
+import io.culver.node.site.link.Primary;
+import io.culver.node.site.link.RecordKey;
+import io.culver.node.site.link.Survey;
+import io.culver.node.site.rescue.RescueLimits;
+import io.culver.node.site.rescue.SiteRescue;
+import io.culver.node.site.store.SiteRows;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Who reads rescued mail, and which revocations are repeated. */
+class RescuedAccessTest extends Takeover {
+    @Test
+    void revokesRightsBeforeTheMailAndOnlyOnce() {
+        old.share(ADA, ARCHIVE, "bob", "lr");
+        List<String> others =
+                IntStream.range(0, RescueLimits.PER_COMMIT + 20).mapToObj(it -> "a" + it).toList();
+        others.forEach(it -> old.share(ADA, ARCHIVE, it, "lr"));
+        takeOver();
+        others.forEach(it -> old.share(ADA, ARCHIVE, it, ""));
+        old.share(ADA, ARCHIVE, "bob", "");
+        old.file(ADA, ARCHIVE, "private");
+        rescueUntil("contents", 0);
+        assertEquals(AccessControlList.NONE, next.state(ADA).requireMailbox(ARCHIVE).acl());
+        next.share(ADA, ARCHIVE, "bob", "lr");
+        next.file(ADA, ARCHIVE, "common");
+        forgetPosition();
+        assertEquals(1, rescue());
+        assertEquals(List.of("common"), readByBob());
+        assertEquals(List.of("private"), in("Rescued"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bob, bob, ''", "anyone, -bob, r", "anyone, anyone, l"})
+    void privateMailComesToItsOwnMailbox(String reader, String changed, String rights) {
+        old.share(ADA, ARCHIVE, reader, "lr");
+        takeOver();
+        old.share(ADA, ARCHIVE, changed, rights);
+        old.file(ADA, ARCHIVE, "private");
+        assertEquals(1, rescue());
+        assertEquals(List.of("private"), in("Archive"));
+        assertEquals(List.of(), readByBob());
+    }
+
+    @Test
+    void newMailboxInheritsNoReaderThatItLacked() {
+        old.share(ADA, ARCHIVE, "bob", "lr");
+        takeOver();
+        var below = new MailboxName("Archive/Private");
+        old.file(ADA, below, "private");
+        old.share(ADA, below, "bob", "");
+        assertEquals(1, rescue());
+        assertEquals(List.of("private"), in("Archive/Private"));
+        assertEquals(List.of(), readByBob());
+    }
+
+    @Test
+    void laterUserOfAGroupReadsNoRescuedMail() {
+        old.share(ADA, ARCHIVE, "$team", "lr");
+        takeOver();
+        old.file(ADA, ARCHIVE, "private");
+        old.add(CY, "cy");
+        old.share(CY, ARCHIVE, "$team", "lr");
+        old.file(CY, ARCHIVE, "of cy");
+        next.groups().add(TEAM, BOBS);
+        next.file(ADA, new MailboxName("Rescued"), "common");
+        next.share(ADA, new MailboxName("Rescued"), "$team", "lr");
+        assertEquals(2, rescue());
+        assertEquals(List.of("common"), readByBob());
+        assertEquals(List.of("private"), in("Rescued-2"));
+    }
+
+    @Test
+    void guestFindsAMailboxWhoseRightsWereShippedWithoutTheirRecord() {
+        old.share(ADA, ARCHIVE, "bob", "lr");
+        takeOver();
+        next.raw.accounts().sharing().delete(BOB, ADA);
+        old.file(ADA, ARCHIVE, "common");
+        assertEquals(1, rescue());
+        assertEquals(List.of("common"), readByBob());
+    }
+
+    private static void grant(SimulatedSite site) {
+        AccountService accounts = site.core.accounts();
+        site.groups().add(TEAM, BOBS);
+        accounts.actingUsers().add(BOB);
+        var _ =
+                accounts.appPasswords()
+                        .add(
+                                BOB,
+                                new AppPassword.Terms(
+                                        "phone",
+                                        Optional.empty(),
+                                        List.of(),
+                                        AppPassword.Access.FULL));
+        accounts.secondFactors().remove(BOB);
+        accounts.accounts().setDisabled(BOBS, false);
+    }
+
+    private void loseRevocations() {
+        grant(old);
+        takeOver();
+        AccountService accounts = old.core.accounts();
+        old.groups().remove(TEAM, BOBS);
+        accounts.actingUsers().remove(BOB);
+        accounts.appPasswords().revoke(BOB, "phone");
+        accounts.secondFactors().require(BOB);
+        accounts.accounts().setDisabled(BOBS, true);
+        old.deliver(ADA, "lost");
+    }
+
+    private void assertAccess(boolean expected) {
+        AccountService accounts = next.core.accounts();
+        assertEquals(
+                Collections.nCopies(5, expected),
+                List.of(
+                        next.groups().of(BOB).contains(TEAM),
+                        accounts.actingUsers().contains(BOB),
+                        !accounts.appPasswords().list(BOB).isEmpty(),
+                        accounts.secondFactors().kind(BOB) == SecondFactors.Kind.NONE,
+                        !next.here.entry(BOB).orElseThrow().isDisabled()));
+    }
+
+    @Test
+    void revokesBeforeAnyMailAndNotAgainAtALaterPrimary() {
+        loseRevocations();
+        rescueUntil("contents", 0);
+        assertAccess(false);
+        grant(next);
+        takeOverAgain();
+        assertEquals(1, rescue());
+        assertAccess(true);
+        assertEquals(List.of(), commands);
+    }
+
+    @Test
+    void renamingPreventsNoRevocation() {
+        loseRevocations();
+        next.core.accounts().accounts().rename(BOBS, new LoginName("robert"), false);
+        assertEquals(1, rescue());
+        assertAccess(false);
+        assertEquals(List.of(), commands);
+    }
+
+    @Test
+    void revokesByTheCallsThatASiteOfTheLastReleaseHas() {
+        loseRevocations();
+        Primary former = next.node.former(old.fingerprint());
+        next.onLink =
+                (name, arguments, call) ->
+                        name.equals("Primary.survey")
+                                        && arguments.getFirst() instanceof List<?> keys
+                                ? Optional.of(
+                                        Survey.oneByOne(
+                                                former,
+                                                keys.stream().map(RecordKey.class::cast).toList()))
+                                : call.get();
+        assertEquals(1, rescue());
+        assertAccess(false);
+    }
+
+    @Test
+    void revokesNothingByAnOlderBackupOfTheFormerPrimary() {
+        loseRevocations();
+        var _ = old.here.rows().updateStandbyReport(_ -> SiteRows.StandbyReport.NONE);
+        assertEquals(1, rescue());
+        assertAccess(true);
+        assertTrue(
+                commands.contains(
+                        "# either site may have changed this: culver group remove team bob"),
+                commands::toString);
+    }
+
+    private static PasswordHash hash(SimulatedSite site, AccountId account) {
+        return site.here.entry(account).orElseThrow().hash();
+    }
+
+    @Test
+    void lostPasswordPrevailsOverARenewedHashButNotOverALaterPassword() {
+        old.add(CY, "cy");
+        takeOver();
+        old.core
+                .accounts()
+                .accounts()
+                .setPassword(new LoginName("ada"), Secret.of("lost password"));
+        old.core.accounts().accounts().setPassword(BOBS, Secret.of("lost password"));
+        next.core.accounts().accounts().setPassword(BOBS, Secret.of("later password"));
+        PasswordHash later = hash(next, BOB);
+        for (AccountId renewed : List.of(ADA, CY)) {
+            DirectoryEntry entry = next.here.entry(renewed).orElseThrow();
+            var _ = next.directory().replace(entry, entry.with(later));
+        }
+        assertEquals(0, rescue());
+        assertEquals(
+                List.of(hash(old, ADA), later, later),
+                List.of(hash(next, ADA), hash(next, BOB), hash(next, CY)));
+    }
+
+    @Test
+    void disablesADeletedAccountAndLeavesANewOne() {
+        takeOver();
+        old.core.accounts().accounts().deletion().delete(BOBS);
+        next.add(CY, "cy");
+        assertEquals(0, rescue());
+        assertEquals(
+                List.of(false, true, false),
+                next.accounts().stream().map(DirectoryEntry::isDisabled).toList());
+        assertEquals(List.of("culver account delete bob"), commands);
+    }
+
+    @Test
+    void writesAllCommandsAndNamesFailuresBeyondTheBounds() {
+        List<AccountId> many =
+                IntStream.rangeClosed(0, RescueLimits.NAMED)
+                        .mapToObj(it -> new AccountId(new UUID(9, it)))
+                        .toList();
+        many.forEach(it -> old.add(it, "u" + it));
+        takeOver();
+        String script = "#".repeat(4 * RescueLimits.REPORT_LENGTH / RescueLimits.NAMED);
+        for (AccountId it : many) {
+            old.core.accounts().accounts().setDisabled(new LoginName("u" + it), true);
+            old.execute(
+                    it,
+                    new Request.SetMetadata(
+                            Optional.empty(),
+                            UserScripts.of(Map.of()).put(new ScriptName("s"), script)));
+        }
+        old.deliver(BOB, "lost");
+        next.core.accounts().accounts().deletion().delete(BOBS);
+        SiteRescue.Sums sums = next.rescue(commands::add);
+        assertEquals(many.size(), commands.size());
+        assertEquals(RescueLimits.NAMED, sums.outcomes().size());
+        assertTrue(sums.outcomes().getLast().failure().orElseThrow().contains("undelete it"));
+    }
+}
