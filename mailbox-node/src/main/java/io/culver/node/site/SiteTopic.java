@@ -18,6 +18,7 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.OperationType;
 import io.culver.node.api.Topic;
 import io.culver.node.event.EventTopic;
+import io.culver.node.event.domain.EventReceiver;
 import io.culver.node.past.PastTopic;
 import io.culver.node.site.grpc.RoleCheck;
 import io.culver.node.site.grpc.SitesGrpcService;
@@ -50,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -125,8 +127,9 @@ public final class SiteTopic implements Topic {
                         core.accounts().accounts().deletion(),
                         core.accounts().actingUsers(),
                         others.past());
-        here.later().watch(core.accounts());
-        var parts = RescueParts.of(node, core.accounts(), others.events().receivers()::remove);
+        here.later().watch(core.accounts().credentials());
+        RescueParts parts =
+                rescuePartsOf(node, core.accounts(), others.events().receivers()::remove);
         rescue = others.transfers().all().jobs().offer(RangeRescue.job(parts));
         restrict(here);
         here.site().onNewRole(this::enter);
@@ -148,6 +151,21 @@ public final class SiteTopic implements Topic {
         if (!site.serves()) {
             core.watches().sessions().end(new SessionFilter.All(), SessionEndReason.OPERATOR);
         }
+    }
+
+    static RescueParts rescuePartsOf(
+            StandbyNode node,
+            AccountService accounts,
+            Consumer<EventReceiver.Name> removeReceiver) {
+        return new RescueParts(
+                node,
+                accounts.passwords(),
+                accounts.credentials(),
+                accounts.appPasswords(),
+                accounts.actingUsers(),
+                accounts.revokedLogins(),
+                removeReceiver,
+                new Semaphore(SiteLimits.SNAPSHOTS));
     }
 
     static SiteParts partsOf(MailboxService core) {

@@ -59,7 +59,6 @@ import io.culver.node.site.primary.PrimaryCommands;
 import io.culver.node.site.primary.ServedPrimary;
 import io.culver.node.site.primary.ShippedContents;
 import io.culver.node.site.rescue.RangeRescue;
-import io.culver.node.site.rescue.RescueParts;
 import io.culver.node.site.rescue.Rescued;
 import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.standby.Comparison;
@@ -188,7 +187,7 @@ final class SimulatedSite implements AutoCloseable {
                         new Semaphore(1),
                         clock,
                         "");
-        here.later().watch(core.accounts());
+        here.later().watch(core.accounts().credentials());
         here.site().onNewRole(_ -> core.mail().owners().evictAll());
     }
 
@@ -217,7 +216,7 @@ final class SimulatedSite implements AutoCloseable {
     /** On the caller's thread, so that a seed decides the order. */
     private void walk(
             Function<SliceRange, String> argument, int from, SliceRange.Listener listener) {
-        AccountJob job = RangeRescue.job(RescueParts.of(node, core.accounts(), _ -> {}));
+        AccountJob job = RangeRescue.job(SiteTopic.rescuePartsOf(node, core.accounts(), _ -> {}));
         for (SliceRange range : SliceRange.divide(from, 2)) {
             job.run(
                     new JobOrder(SharingRecords.NOBODY, Optional.empty(), argument.apply(range)),

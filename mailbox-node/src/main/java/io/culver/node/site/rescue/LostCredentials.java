@@ -61,7 +61,7 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
     }
 
     private LostChange password(PasswordHash hash) {
-        Passwords passwords = rescue.accounts().passwords();
+        Passwords passwords = rescue.parts().passwords();
         boolean mayBeRenewed =
                 own.entry().hasPassword()
                         && !passwords.isCurrent(own.entry().hash())
@@ -74,7 +74,7 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
                 .repeatedBy(() -> {
                     replace(rescue, account(), it -> withHash(it, hash), AccessChange.PASSWORD);
                     if (!mayBeRenewed) {
-                        rescue.accounts()
+                        rescue.parts()
                                 .credentials()
                                 .announce(account(), CredentialChange.PASSWORD_CHANGED);
                     }
@@ -92,12 +92,12 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
             AccountId account,
             UnaryOperator<DirectoryEntry> change,
             AccessChange kind) {
-        rescue.accounts().revokedLogins().changed(account, kind);
-        AccountDirectory directory = rescue.accounts().store().directory();
+        rescue.parts().revokedLogins().changed(account, kind);
+        AccountDirectory directory = rescue.node().core().accounts().directory();
         Optional<AccountDirectory.Outcome> outcome =
                 rescue.here().entry(account).map(it -> directory.replace(it, change.apply(it)));
         MarkedLog.requireUnchanged(outcome.equals(Optional.of(AccountDirectory.Outcome.DONE)));
-        rescue.accounts().revokedLogins().changed(account, kind);
+        rescue.parts().revokedLogins().changed(account, kind);
     }
 
     private static Optional<StoredCredential> find(AccountRecord record, String id) {
@@ -139,13 +139,13 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
     }
 
     private void endActing() {
-        rescue.accounts().revokedLogins().revoked(account(), ActsForOthers.ID);
-        rescue.accounts().actingUsers().remove(account());
+        rescue.parts().revokedLogins().revoked(account(), ActsForOthers.ID);
+        rescue.parts().actingUsers().remove(account());
     }
 
     private LostChange revoked(AppPassword.Terms terms) {
         return LostChange.command("account app-password revoke", login(), terms.name())
-                .repeatedBy(() -> rescue.accounts().appPasswords().revoke(account(), terms.name()));
+                .repeatedBy(() -> rescue.parts().appPasswords().revoke(account(), terms.name()));
     }
 
     private LostChange added(AppPassword.Terms terms) {
@@ -186,13 +186,13 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
                                 "recovery codes were used or replaced; "
                                         + unused.size()
                                         + " are left")
-                        .repeatedBy(() -> rescue.accounts().credentials().put(account(), next)));
+                        .repeatedBy(() -> rescue.parts().credentials().put(account(), next)));
     }
 
     private void require(SecondFactor factor) {
-        rescue.accounts().revokedLogins().revoked(account(), Identity.PASSWORD);
-        rescue.accounts().credentials().put(account(), factor);
-        rescue.accounts().credentials().announce(account(), CredentialChange.SECOND_FACTOR_ON);
-        rescue.accounts().revokedLogins().revoked(account(), Identity.PASSWORD);
+        rescue.parts().revokedLogins().revoked(account(), Identity.PASSWORD);
+        rescue.parts().credentials().put(account(), factor);
+        rescue.parts().credentials().announce(account(), CredentialChange.SECOND_FACTOR_ON);
+        rescue.parts().revokedLogins().revoked(account(), Identity.PASSWORD);
     }
 }

@@ -145,8 +145,9 @@ record LostRow(
         }
         LostChange command = LostChange.withOptions("administrator add", options, wanted.name());
         Optional<String> holder =
-                rescue.accounts()
-                        .store()
+                rescue.node()
+                        .core()
+                        .accounts()
                         .directory()
                         .find(wanted.name())
                         .map(it -> it.account().toString());

@@ -237,7 +237,7 @@ public final class RangeRescue {
     private void recordShare(RecordKey key) {
         AccountId user = SiteRecords.id(key.section());
         AccountId owner = SiteRecords.id(key.name());
-        SharingRecords sharing = rescue.accounts().store().sharing();
+        SharingRecords sharing = rescue.node().core().accounts().sharing();
         Optional<DirectoryEntry> entry =
                 sharing.find(user, owner).isPresent()
                         ? Optional.empty()

@@ -1,6 +1,5 @@
 package io.culver.node.site.rescue;
 
-import io.culver.accounts.AccountService;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
@@ -35,12 +34,8 @@ record Rescue(RescueParts parts, Primary former, int term, boolean isPreview) {
         return node().here();
     }
 
-    AccountService accounts() {
-        return parts.accounts();
-    }
-
     Groups groups() {
-        return accounts().accounts().groups();
+        return node().core().users().groups();
     }
 
     /** To be read after the values that it explains, as a note follows its change. */

@@ -1,8 +1,11 @@
 package io.culver.node.site.rescue;
 
-import io.culver.accounts.AccountService;
+import io.culver.accounts.credential.ActingUsers;
+import io.culver.accounts.credential.AppPasswords;
+import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.password.Passwords;
+import io.culver.accounts.session.RevokedLogins;
 import io.culver.node.event.domain.EventReceiver;
-import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.standby.StandbyNode;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -14,13 +17,10 @@ import java.util.function.Consumer;
  */
 public record RescueParts(
         StandbyNode node,
-        AccountService accounts,
+        Passwords passwords,
+        CredentialRepository credentials,
+        AppPasswords appPasswords,
+        ActingUsers actingUsers,
+        RevokedLogins revokedLogins,
         Consumer<EventReceiver.Name> removeReceiver,
-        Semaphore room) {
-    public static RescueParts of(
-            StandbyNode node,
-            AccountService accounts,
-            Consumer<EventReceiver.Name> removeReceiver) {
-        return new RescueParts(node, accounts, removeReceiver, new Semaphore(SiteLimits.SNAPSHOTS));
-    }
-}
+        Semaphore room) {}

@@ -123,7 +123,7 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
 
     private DirectoryEntry withFreeNames(DirectoryEntry entry) {
         Predicate<LoginName> isFree =
-                it -> rescue.accounts().store().directory().find(it).isEmpty();
+                it -> rescue.node().core().accounts().directory().find(it).isEmpty();
         String prefix = "rescued-" + account.toString().substring(0, 8) + "-";
         return entry.with(
                 isFree.test(entry.login()) ? entry.login() : new LoginName(prefix + entry.login()),

@@ -1,8 +1,8 @@
 package io.culver.node.site.store;
 
-import io.culver.accounts.AccountService;
 import io.culver.accounts.access.ExtraCredential;
 import io.culver.accounts.codec.LedgerCodec;
+import io.culver.accounts.credential.CredentialRepository;
 import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
@@ -138,8 +138,8 @@ public final class LaterChanges {
     }
 
     /** Notes the changes that the store cannot tell from what a login writes. */
-    public void watch(AccountService accounts) {
-        accounts.onCredentialChange((account, change, _) -> {
+    public void watch(CredentialRepository credentials) {
+        credentials.onChange((account, change, _) -> {
             switch (change) {
                 case PASSWORD_CHANGED -> note(account, PASSWORD);
                 case SECOND_FACTOR_ON, RECOVERY_CODES_MADE ->
