@@ -84,7 +84,13 @@ class CatalogueTest {
     void shipsWhatTheLastReleaseShips() {
         for (Section section : CATALOGUE.sections()) {
             String name = example(section);
-            assertEquals(SHIPPED_BY_0_4.matcher(name).matches(), CATALOGUE.isShipped(name), name);
+            // Written only by a site that was promoted without nodes of 0.4, which no standby of
+            // 0.4 follows.
+            boolean isGuarded = name.startsWith("site-changed ");
+            assertEquals(
+                    isGuarded || SHIPPED_BY_0_4.matcher(name).matches(),
+                    CATALOGUE.isShipped(name),
+                    name);
         }
     }
 

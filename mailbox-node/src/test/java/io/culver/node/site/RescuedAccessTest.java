@@ -7,6 +7,8 @@ import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.PasswordHash;
+import io.culver.accounts.store.Registry;
+import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.Request;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -255,5 +258,21 @@ class RescuedAccessTest extends Takeover {
         assertEquals(many.size(), commands.size());
         assertEquals(RescueLimits.NAMED, sums.outcomes().size());
         assertTrue(sums.outcomes().getLast().failure().orElseThrow().contains("undelete it"));
+    }
+
+    @Test
+    void writesNoNotesAndGuessesNothingAfterAPromotionByTheLastRelease() {
+        loseRevocations();
+        Registry registry = next.raw.accounts().registry();
+        assertTrue(
+                registry.delete(
+                        registry.find(
+                                        "site-changed " + SharingRecords.derived("notes", "begun"),
+                                        "1")
+                                .orElseThrow()));
+        next.add(CY, "cy");
+        assertEquals(Set.of(), next.here.later().since(0, CY));
+        assertEquals(1, rescue());
+        assertAccess(true);
     }
 }

@@ -118,8 +118,11 @@ public final class LaterChanges {
                 && notes(BEGINNINGS).find(Integer.toString(former.term())).isPresent();
     }
 
+    /** Not before the first {@link #begin}: a node of 0.4 refuses to ship the section. */
     boolean areNoted() {
-        return here.site().known().serves() && !here.formers().knownDue().isEmpty();
+        return here.site().known().serves()
+                && !here.formers().knownDue().isEmpty()
+                && !notes(BEGINNINGS).list("", 1).isEmpty();
     }
 
     /** Does nothing unless a rescue is due. */
