@@ -169,13 +169,18 @@ class CqlRulesTest {
     }
 
     @Test
-    void conditionalBatchesAreCreatedInOnePlaceWithTheConditionFirst() throws IOException {
+    void conditionalBatchesAreCreatedInTwoPlacesWithTheConditionFirst() throws IOException {
         for (Path file : sources()) {
             String source = Files.readString(file);
             long batches = Pattern.compile("BatchStatement\\.").matcher(source).results().count();
             boolean isLog = file.endsWith("AccountLogTable.java");
             if (file.endsWith("CqlClient.java")) { // unconditional ones
                 assertTrue(source.contains("newInstance(DefaultBatchType.UNLOGGED)"));
+                assertEquals(1, batches);
+                continue;
+            }
+            if (file.endsWith("LogPositionTable.java")) { // each statement has its own condition
+                assertTrue(source.contains("client.conditionally(batch.setIdempotent(false))"));
                 assertEquals(1, batches);
                 continue;
             }
