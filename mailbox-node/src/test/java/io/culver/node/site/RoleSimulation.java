@@ -381,7 +381,7 @@ final class RoleSimulation {
             Place latest =
                     Collections.max(
                             members(),
-                            Comparator.comparing((Place it) -> it.role().term())
+                            Comparator.comparingInt((Place it) -> it.role().term())
                                     .thenComparing(it -> it.role().serves()));
             serve(latest);
             Optional<Place> other =
