@@ -39,6 +39,7 @@ class BadSettingsTest {
                     limits: {connections-per-user: 0} | limits.connections-per-user is 0: give 1 or more
                     search: {open-indexes: 10001}     | search.open-indexes is 10001: give 1 to 10000
                     accounts: {hashing-cores: -1}     | accounts.hashing-cores is -1
+                    accounts: {remember-passwords: 31d} | accounts.remember-passwords is out of range
                     accounts: {default-domain: "@x"}  | accounts.default-domain is @x: give a domain such as
                     imap: {port: https}               | imap.port is https: give a whole number
                     imap: {literal-plus: yess}        | imap.literal-plus is yess: give true or false

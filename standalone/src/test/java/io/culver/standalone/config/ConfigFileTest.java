@@ -68,7 +68,7 @@ class ConfigFileTest {
               sieve: {enabled: true, port: 25, before: b, after: a, redirect-sender: r, notifications: 3, redirects: 9, actions: 10, million-steps: 11, body-mebibytes: 12, spam-header: s, spam-score-max: 7.5, virus-header: v, time-zone: z}
               auth: {enabled: true, address: au, port: 31, socket: as}
               lookup: {enabled: true, address: lo, port: 32, socket: ls}
-              accounts: {default-domain: example.org, password-length: 12, hashing-cores: 3}
+              accounts: {default-domain: example.org, password-length: 12, hashing-cores: 3, remember-passwords: 2h}
               login: {mechanisms: PLAIN, acting-separator: "*", client-authority: a, certificate-attribute: CN}
               limits: {trusted-networks: "", connections-per-minute: 11, connections-before-login: 12, connections-per-user: 13, connections-per-user-and-address: 14, commands-per-second: 15, command-burst: 16, searches-per-user: 17, login-delay: 21s, login-delay-max: 22s, guesses-per-user: 23, guesses-per-address: 24, message-mebibytes: 18, messages-per-command: 19, messages-per-save: 20}
               mailbox: {address: a, port: 3, target: "t:3", join-time: 7s, handover-time: 8s, retention: 12h, swept-accounts-per-second: 4, scanned-messages: 5, account-heap-percent: 6, credential-keys: f, country-database: g}
@@ -319,7 +319,7 @@ class ConfigFileTest {
                     new ServerSettings("mailbox", "cassandra", "/srv", false), settings.server());
             assertFrontEnds(settings);
             assertEquals(
-                    new AccountSettings("example.org", 12, 3, Duration.ofDays(1)),
+                    new AccountSettings("example.org", 12, 3, Duration.ofHours(2)),
                     settings.accounts());
             assertEquals(new LoginSettings("PLAIN", "*", "a", "CN"), settings.login());
             assertEquals(
