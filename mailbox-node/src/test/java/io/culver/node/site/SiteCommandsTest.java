@@ -246,4 +246,18 @@ class SiteCommandsTest {
         second.asStandby.setPaused(true);
         assertRefused(() -> erase(Optional.empty()), "paused");
     }
+
+    @Test
+    void theTimeOfCompletenessHoldsOnlyForThePrimaryThatGaveIt() {
+        follow(third, first);
+        assertTrue(second.node.rows().completeness().time().isPresent());
+        hand(first, third);
+
+        second.follow(third, third.asPrimary.add("other"));
+        assertEquals(Optional.empty(), second.node.rows().completeness().time());
+
+        second.catchUp();
+        second.follow(third, third.asPrimary.add("other"));
+        assertTrue(second.node.rows().completeness().time().isPresent());
+    }
 }

@@ -64,7 +64,14 @@ public record StandbyCommands(StandbyNode node) {
         }
         if (!node.rows().link().map(SiteNetwork.Link::token).equals(Optional.of(link.token()))
                 || !before.role().isStandby()) {
-            forgetProgress(before.role().isStandby() && state.term() == before.term());
+            // Two sites can have the same term, each with changes that the other lacks.
+            boolean isSamePrimary =
+                    state.term() == before.term()
+                            && node.rows()
+                                    .link()
+                                    .map(SiteNetwork.Link::fingerprint)
+                                    .equals(Optional.of(link.fingerprint()));
+            forgetProgress(before.role().isStandby() && isSamePrimary);
         }
         node.rows().setLink(Optional.of(link));
         var _ =
