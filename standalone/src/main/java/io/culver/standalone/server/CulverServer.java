@@ -134,6 +134,12 @@ public final class CulverServer implements AutoCloseable {
                     .warnings()
                     .forEach(it -> log.atWarn().addKeyValue("cause", it).log("Check culver.quota"));
         }
+        if (role == Role.ALL && settings.mailbox().namesSeveralNodes()) {
+            log.atWarn()
+                    .addKeyValue("target", settings.mailbox().target())
+                    .log(
+                            "The role all ignores culver.mailbox.target, and must be alone on its store; give each process one role");
+        }
     }
 
     /** Starts the warm-up of a process with all roles; others have had theirs. Returns at once. */

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -477,5 +478,14 @@ class ConfigFileTest {
         Path file = Files.writeString(folder.resolve("wrong.yml"), "culver:\n  " + section);
         var failure = assertThrows(ConfigurationException.class, () -> ConfigFile.read(file));
         assertTrue(String.valueOf(failure.getMessage()).contains(cause), failure::getMessage);
+    }
+
+    @Test
+    void noticesATargetOfSeveralNodes() {
+        for (String target : List.of("a:1", "a:1,b:1", "dns:///mailbox:1")) {
+            try (Settings settings = Settings.of(Map.of("culver.mailbox.target", target))) {
+                assertEquals(!target.equals("a:1"), settings.mailbox().namesSeveralNodes());
+            }
+        }
     }
 }
