@@ -62,7 +62,8 @@ public record NodeMoverPorts(
         } catch (MailException e) {
             throw new MailException(
                     e.error(),
-                    "Rows stay until the search index has their mail: " + e.getMessage());
+                    "Rows stay until the search index has their mail, and so do whole metas; check the search nodes: "
+                            + e.getMessage());
         }
     }
 
@@ -73,7 +74,8 @@ public record NodeMoverPorts(
         } catch (MailException e) {
             throw new MailException(
                     e.error(),
-                    "Rows stay until the search index has their mail: " + e.getMessage());
+                    "Rows stay until the search index has their mail, and so do whole metas; check the search nodes: "
+                            + e.getMessage());
         }
     }
 

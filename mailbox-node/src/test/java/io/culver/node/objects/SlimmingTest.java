@@ -101,6 +101,16 @@ class SlimmingTest extends MovingNode {
     }
 
     @Test
+    void mailCountsAsOnlyInTheBucketAfterAFailedReturn() {
+        var _ = moveOne();
+        first.set(ObjectFault.AWAY, 1);
+
+        assertThrows(MailException.class, this::bringBack);
+
+        assertEquals(1, moved());
+    }
+
+    @Test
     void expiryNeedsNoBucket() {
         EmailId email = moveOne();
         first.set(ObjectFault.AWAY, 1);

@@ -59,8 +59,9 @@ public final class LocationCounts {
                     switch (parcel.stage()) {
                         case PLANNED -> Place.STORE;
                         case WRITTEN -> Place.UNCHECKED;
-                        case INSTALLED, DELETING -> Place.BOTH;
-                        case ALONE, SLIM -> Place.BUCKET;
+                        case INSTALLED -> Place.BOTH;
+                        // After an interrupted deletion or return, any row may be missing.
+                        case DELETING, ALONE, SLIM -> Place.BUCKET;
                     };
             parcel.emails()
                     .forEach(it ->
