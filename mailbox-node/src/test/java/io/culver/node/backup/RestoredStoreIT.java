@@ -243,6 +243,8 @@ class RestoredStoreIT {
             long kept = node().owner(account).current().messageCount();
             int lives = node().owner(account).current().lives().later().size();
             append(20);
+            // The last commit has the message, and then the reservation of the next id.
+            target.rows().deleteEntry(account, new ModSeq(head().seq().value() - 1));
             target.rows().deleteEntry(account, head().seq());
             marks.end();
             RestoreMarks.Restore restore = marks.begin(Instant.now(), new Random());
