@@ -95,6 +95,11 @@ public record NodeMoverPorts(
     }
 
     @Override
+    public boolean seesAllNodes() {
+        return peers.areAllReady();
+    }
+
+    @Override
     public boolean maySlim() {
         return peers.before(Release.V0_5).isEmpty();
     }

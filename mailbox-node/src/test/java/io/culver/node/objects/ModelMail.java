@@ -57,6 +57,8 @@ final class ModelMail implements MoverPorts {
     BooleanSupplier hasEarlierNodes = () -> false;
     BooleanSupplier maySlim = () -> true;
 
+    boolean seesAllNodes = true;
+
     record Message(Octets octets, MessageMeta meta, Instant saved) {
         Blob blob() {
             return Blob.of(meta);
@@ -127,6 +129,11 @@ final class ModelMail implements MoverPorts {
         if (hasEarlierNodes.getAsBoolean()) {
             throw new MailException(MailError.UNAVAILABLE, "an earlier version runs");
         }
+    }
+
+    @Override
+    public boolean seesAllNodes() {
+        return seesAllNodes;
     }
 
     @Override

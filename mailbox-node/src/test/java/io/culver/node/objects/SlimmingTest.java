@@ -111,6 +111,22 @@ class SlimmingTest extends MovingNode {
     }
 
     @Test
+    void onlyTheFirstSlimmingWaitsForNodesThatAreAway() {
+        mail.seesAllNodes = false;
+        EmailId email = moveOne();
+        assertFalse(isSlim(email) || isMarked());
+
+        mail.seesAllNodes = true;
+        assertEquals(0, pass(7));
+        assertTrue(isSlim(email));
+
+        mail.seesAllNodes = false;
+        EmailId later = add(1, 100).getFirst();
+        assertEquals(0, pass(UNTIL_MOVED + 7));
+        assertTrue(isSlim(later));
+    }
+
+    @Test
     void expiryNeedsNoBucket() {
         EmailId email = moveOne();
         first.set(ObjectFault.AWAY, 1);

@@ -95,6 +95,12 @@ public final class PeerNodes implements Peers {
     }
 
     @Override
+    public boolean areAllReady() {
+        Set<String> ready = nodes.ring().ready();
+        return !ready.isEmpty() && ready.containsAll(nodes.ring().all());
+    }
+
+    @Override
     public boolean sweep(AccountId account) {
         try {
             return SweepingGrpc.newBlockingStub(nodes.of(account))

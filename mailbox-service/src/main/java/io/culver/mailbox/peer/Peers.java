@@ -88,6 +88,11 @@ public interface Peers {
         return List.of();
     }
 
+    /** Whether each node of the target is ready, so that {@link #others} misses none. */
+    default boolean areAllReady() {
+        return true;
+    }
+
     /**
      * A ready node that runs a release before this one. May call other nodes.
      *

@@ -1,6 +1,7 @@
 package io.culver.standalone.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -177,6 +178,20 @@ class MembershipTest {
 
         String announce = ChangesGrpc.getAnnounceMethod().getFullMethodName();
         await(() -> joining.meters.find("rpc_seconds").tag("method", announce).timer() != null);
+    }
+
+    @Test
+    void knowsWhetherANodeOfTheTargetIsMissing() {
+        var peers = new PeerNodes(caller, _ -> false, Runnable::run);
+        assertFalse(peers.areAllReady());
+        List<Node> all =
+                List.of(start(0, false, LONG), start(1, false, LONG), start(2, false, LONG));
+        await(peers::areAllReady);
+
+        all.getFirst().server.shutdownNow();
+        await(() -> caller.ring().ready().size() == 2);
+
+        assertFalse(peers.areAllReady());
     }
 
     @Test

@@ -55,7 +55,7 @@ final class RowDeletion {
             return;
         }
         Optional<SlimMetas> slimming =
-                environment.store().messages().slimMetas().filter(_ -> ports.maySlim());
+                environment.store().messages().slimMetas().filter(this::maySlim);
         if (parcel.stage() == Stage.ALONE && slimming.isEmpty()) {
             return;
         }
@@ -93,6 +93,14 @@ final class RowDeletion {
         set(environment.store().parcels().needsBucket());
         slimming.ifPresent(it -> set(it.mark()));
         return true;
+    }
+
+    /**
+     * A node of 0.4 that hangs would take slim mail for expunged when it continues. Once the mark
+     * is set, no such node starts, so one that is away holds nothing up.
+     */
+    private boolean maySlim(SlimMetas metas) {
+        return (ports.seesAllNodes() || metas.mark().isSet()) && ports.maySlim();
     }
 
     private static void set(NeedsBucket mark) {
