@@ -123,7 +123,7 @@ class RestoredStoreIT {
                         new OwnerMetrics(
                                 new SimpleMeterRegistry(), OpenTelemetry.noop().getTracer("test")),
                         Duration.ofDays(14),
-                        new LogBounds(1, 1, 0),
+                        new LogBounds(1, 2, 0),
                         QuotaLimits.NONE),
                 DataSize.ofMebibytes(16));
     }
