@@ -189,9 +189,13 @@ class ClusterIT {
         for (String login : List.of("bad-entry", "bad-checkpoint")) {
             try (ImapClient client = ImapClient.connect(CulverProcess.loopback(thirdPort))) {
                 var _ = client.read();
-                // The account's form of names is unknown.
-                String status = client.login(login, CulverProcess.PASSWORD).status();
-                assertTrue(status.startsWith("NO [UNAVAILABLE]"), status);
+                Response response = client.login(login, CulverProcess.PASSWORD);
+                // A login needs only the outline, unless that is too far behind the log.
+                if (response.status().startsWith("OK")) {
+                    assertEquals(DAMAGED, client.command("SELECT INBOX").status());
+                } else {
+                    assertTrue(response.status().startsWith("NO [UNAVAILABLE]"), response.status());
+                }
             }
         }
         try (ImapClient client = logIn(thirdPort, "bad-content")) {
