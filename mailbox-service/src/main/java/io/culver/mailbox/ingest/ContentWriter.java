@@ -1,5 +1,6 @@
 package io.culver.mailbox.ingest;
 
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.limits.MailboxLimit;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.store.BlobStore;

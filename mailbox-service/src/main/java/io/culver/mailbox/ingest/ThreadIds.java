@@ -1,5 +1,6 @@
 package io.culver.mailbox.ingest;
 
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mime.HeaderBlock;
 import io.culver.model.EmailId;
 import io.culver.model.MessageMeta;

@@ -1,13 +1,13 @@
 package io.culver.mailbox.upkeep;
 
 import io.culver.mailbox.codec.meta.Blob;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.codec.meta.StoredMeta;
 import io.culver.mailbox.contents.DamagedContents;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Segment;
 import io.culver.mailbox.ingest.BlobReader;
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.mailbox.owner.AccountOwners;
 import io.culver.mailbox.owner.Verification;

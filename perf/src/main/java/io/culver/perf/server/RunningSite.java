@@ -1,6 +1,6 @@
 package io.culver.perf.server;
 
-import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;
 import io.culver.node.api.Operation;

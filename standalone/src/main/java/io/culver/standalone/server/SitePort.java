@@ -1,6 +1,6 @@
 package io.culver.standalone.server;
 
-import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.DataSize;
 import io.culver.model.HostPort;
 import io.culver.model.Secret;

@@ -1,6 +1,6 @@
 package io.culver.node.objects.move;
 
-import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
 import io.culver.model.Octets;

@@ -1,7 +1,7 @@
 package io.culver.node.objects.move;
 
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.ingest.ChunkFormat;
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.mailbox.limits.ObjectLimits;
 import io.culver.model.AccountId;
 import io.culver.model.Octets;

@@ -1,8 +1,8 @@
 package io.culver.node.site.codec;
 
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.domain.Checkpoint;
 import io.culver.mailbox.domain.ObjectId;
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.mailbox.owner.AccountSnapshot;
 import io.culver.mailbox.owner.ShippedLog;
 import io.culver.mailbox.store.LogPosition;

@@ -1,6 +1,6 @@
 package io.culver.node.site.link;
 
-import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;

@@ -1,6 +1,6 @@
 package io.culver.node.site.rescue;
 
-import io.culver.mailbox.ingest.Sha256;
+import io.culver.mailbox.codec.meta.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.HexFormat;

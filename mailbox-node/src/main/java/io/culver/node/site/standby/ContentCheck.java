@@ -2,8 +2,8 @@ package io.culver.node.site.standby;
 
 import io.culver.mailbox.codec.meta.Blob;
 import io.culver.mailbox.codec.meta.ContentBlob;
+import io.culver.mailbox.codec.meta.Sha256;
 import io.culver.mailbox.ingest.ChunkFormat;
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.mailbox.limits.MailboxLimits;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;

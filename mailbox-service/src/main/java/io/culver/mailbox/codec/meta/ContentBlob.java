@@ -1,6 +1,5 @@
 package io.culver.mailbox.codec.meta;
 
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.model.AccountId;
 import io.culver.model.BlobId;
 import io.culver.model.EmailId;

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.culver.mailbox.ingest.Sha256;
 import io.culver.mailbox.store.MetaPage;
 import io.culver.mailbox.store.SlimMetasContract;
 import io.culver.mime.HeaderBlock;

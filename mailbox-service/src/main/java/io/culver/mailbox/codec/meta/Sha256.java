@@ -1,4 +1,4 @@
-package io.culver.mailbox.ingest;
+package io.culver.mailbox.codec.meta;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
