@@ -142,9 +142,7 @@ public record RescueSite(
         for (Rescued it : result.outcomes()) {
             it.remarks().forEach(remark -> out.line("%s: %s", it.name(), remark));
             if (!it.lost().isEmpty()) {
-                out.line(
-                        "%s: not as at the former primary: %s",
-                        it.name(), String.join("; ", it.lost()));
+                out.line("%s: lost, repeat by hand: %s", it.name(), String.join("; ", it.lost()));
             }
             if (it.copied()) {
                 out.line("%s: a new account with %d messages", it.name(), it.messages());

@@ -22,6 +22,7 @@ import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.Survey;
 import io.culver.node.site.rescue.RescueLimits;
+import io.culver.node.site.rescue.Rescued;
 import io.culver.node.site.rescue.SiteRescue;
 import io.culver.node.site.store.SiteRows;
 import java.util.Collections;
@@ -236,6 +237,35 @@ class RescuedAccessTest extends Takeover {
     }
 
     @Test
+    void anAccountHasOneOutcomeOfAllStages() {
+        takeOver();
+        old.deliver(BOB, "lost");
+        old.share(BOB, MailboxName.INBOX, "ada", "lr");
+        old.core.accounts().accounts().setDisabled(BOBS, true);
+        var expected =
+                new Rescued(
+                        "bob",
+                        1,
+                        0,
+                        List.of("rights on mailboxes"),
+                        Optional.empty(),
+                        false,
+                        List.of("revocation: culver account disable bob"));
+        assertEquals(List.of(expected), next.rescue(commands::add).outcomes());
+    }
+
+    @Test
+    void namesARevocationThatItDoesNotRepeatAsLost() {
+        loseRevocations();
+        forgetThatNotesBegan();
+        assertEquals(
+                List.of("app passwords or second factor", "disabling or enabling", "groups"),
+                next.rescue(commands::add).outcomes().stream()
+                        .flatMap(it -> it.lost().stream())
+                        .toList());
+    }
+
+    @Test
     void writesAllCommandsAndNamesFailuresBeyondTheBounds() {
         List<AccountId> many =
                 IntStream.rangeClosed(0, RescueLimits.NAMED)
@@ -263,6 +293,14 @@ class RescuedAccessTest extends Takeover {
     @Test
     void writesNoNotesAndGuessesNothingAfterAPromotionByTheLastRelease() {
         loseRevocations();
+        forgetThatNotesBegan();
+        next.add(CY, "cy");
+        assertEquals(Set.of(), next.here.later().since(0, CY));
+        assertEquals(1, rescue());
+        assertAccess(true);
+    }
+
+    private void forgetThatNotesBegan() {
         Registry registry = next.raw.accounts().registry();
         assertTrue(
                 registry.delete(
@@ -270,9 +308,5 @@ class RescuedAccessTest extends Takeover {
                                         "site-changed " + SharingRecords.derived("notes", "begun"),
                                         "1")
                                 .orElseThrow()));
-        next.add(CY, "cy");
-        assertEquals(Set.of(), next.here.later().since(0, CY));
-        assertEquals(1, rescue());
-        assertAccess(true);
     }
 }

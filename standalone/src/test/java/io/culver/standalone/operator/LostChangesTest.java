@@ -114,6 +114,7 @@ receiver add added --kind=arrived
             assertFalse(
                     (next.must("administrator list") + next.must("receiver list")).contains("gone"),
                     said);
+            assertNamesWhatIsLost(said);
             run(file, next);
             for (String shown :
                     List.of(
@@ -127,6 +128,23 @@ receiver add added --kind=arrived
             }
             assertOnlySecretsDiffer(next.must("site rescue"));
         }
+    }
+
+    private static void assertNamesWhatIsLost(String said) {
+        String sign = ": lost, repeat by hand: ";
+        for (String line :
+                List.of(
+                        "ada"
+                                + sign
+                                + "app passwords or second factor; names; retention; expiry; groups; rights on mailboxes; mailboxes or subscriptions; filters or annotations; quota",
+                        "bob"
+                                + sign
+                                + "app passwords or second factor; names; filters or annotations",
+                        "dee" + sign + "deletion",
+                        "administrator added" + sign + "a change")) {
+            assertTrue(said.lines().anyMatch(line::equals), line + " in " + said);
+        }
+        assertFalse(said.contains("gone" + sign), said);
     }
 
     private static void assertOnlySecretsDiffer(String repetition) {

@@ -20,8 +20,10 @@ import java.util.stream.Stream;
  * @param isLast whether it changes a login name that other lines may use, or needs one that they
  *     set free
  * @param revocation repeats it, if it takes access away
+ * @param kind absent for expunges, which {@link Rescued#renumbered} counts
  */
-record LostChange(String line, boolean isLast, Optional<Runnable> revocation) {
+record LostChange(
+        String line, boolean isLast, Optional<Runnable> revocation, Optional<LostKind> kind) {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9@_.,:/=+-]+");
 
     static LostChange command(String name, Object... operands) {
@@ -47,7 +49,7 @@ record LostChange(String line, boolean isLast, Optional<Runnable> revocation) {
     }
 
     private static LostChange of(String line) {
-        return new LostChange(line, false, Optional.empty());
+        return new LostChange(line, false, Optional.empty(), Optional.empty());
     }
 
     private static String quoted(String word) {
@@ -106,17 +108,21 @@ record LostChange(String line, boolean isLast, Optional<Runnable> revocation) {
                         + " \"$file\"");
     }
 
+    LostChange about(LostKind what) {
+        return new LostChange(line, isLast, revocation, Optional.of(what));
+    }
+
     LostChange last() {
-        return new LostChange(line, true, revocation);
+        return new LostChange(line, true, revocation, kind);
     }
 
     LostChange repeatedBy(Runnable action) {
-        return new LostChange(line, isLast, Optional.of(action));
+        return new LostChange(line, isLast, Optional.of(action), kind);
     }
 
     /** As a comment, for the operator to decide. */
     LostChange doubted(String reason) {
-        return new LostChange(comment(reason, text()).line, isLast, Optional.empty());
+        return new LostChange(comment(reason, text()).line, isLast, Optional.empty(), kind);
     }
 
     /** Without the sign of a comment. */

@@ -47,14 +47,18 @@ record LostCredentials(Rescue rescue, AccountRecord own, AccountRecord there) {
         if (!hash.equals(own.entry().hash())) {
             all.add(
                     Difference.of(
-                            password(hash), LaterChanges.PASSWORD, LaterChanges.formerHash(hash)));
+                            LostKind.PASSWORD,
+                            password(hash),
+                            LaterChanges.PASSWORD,
+                            LaterChanges.formerHash(hash)));
         }
         Set<String> ids = new TreeSet<>();
         Stream.concat(own.credentials().stream(), there.credentials().stream())
                 .forEach(it -> ids.add(it.id()));
         for (String id : ids) {
             if (!find(own, id).equals(find(there, id))) {
-                credential(id).ifPresent(it -> all.add(Difference.of(it, id)));
+                credential(id)
+                        .ifPresent(it -> all.add(Difference.of(LostKind.CREDENTIALS, it, id)));
             }
         }
         return all;

@@ -27,8 +27,8 @@ import java.util.Set;
 final class LostRecord {
     /** A difference between the sites, and the parts of which any would explain it. */
     record Difference(LostChange change, List<String> parts) {
-        static Difference of(LostChange change, String... parts) {
-            return new Difference(change, List.of(parts));
+        static Difference of(LostKind kind, LostChange change, String... parts) {
+            return new Difference(change.about(kind), List.of(parts));
         }
     }
 
@@ -55,7 +55,10 @@ final class LostRecord {
                     there.isPresent()
                             && !rescue.here().later().wasDeletedSince(rescue.term(), account);
             return isUndeleted
-                    ? List.of(LostChange.command("account undelete", login).last())
+                    ? List.of(
+                            LostChange.command("account undelete", login)
+                                    .about(LostKind.UNDELETION)
+                                    .last())
                     : List.of();
         }
         if (there.isEmpty()) {
@@ -74,8 +77,8 @@ final class LostRecord {
                 .toList();
     }
 
-    private void add(LostChange change, String... parts) {
-        all.add(Difference.of(change, parts));
+    private void add(LostKind kind, LostChange change, String... parts) {
+        all.add(Difference.of(kind, change, parts));
     }
 
     /** The user is locked out at once. Their mail is left to the operator. */
@@ -86,12 +89,13 @@ final class LostRecord {
                         ? LostChange.command("account delete --now", login)
                                 .doubted("it cannot be undone")
                         : LostChange.command("account delete", login);
-        add(deletion.last(), LaterChanges.ADDED);
+        add(LostKind.DELETION, deletion.last(), LaterChanges.ADDED);
     }
 
     private void disabled(boolean isDisabled, String... parts) {
         if (isDisabled != own.entry().isDisabled()) {
             add(
+                    LostKind.DISABLING,
                     isDisabled
                             ? LostChange.command("account disable", login).repeatedBy(this::disable)
                             : LostChange.command("account enable", login),
@@ -111,12 +115,16 @@ final class LostRecord {
                         rescue.groupsThere(Set.of(account), here).getOrDefault(account, Set.of()));
         for (GroupName group : onlyIn(here, there)) {
             add(
+                    LostKind.GROUPS,
                     LostChange.command("group remove", group.value(), login)
                             .repeatedBy(() -> rescue.groups().remove(group, login)),
                     LaterChanges.group(group));
         }
         for (GroupName group : onlyIn(there, here)) {
-            add(LostChange.command("group add", group.value(), login), LaterChanges.group(group));
+            add(
+                    LostKind.GROUPS,
+                    LostChange.command("group add", group.value(), login),
+                    LaterChanges.group(group));
         }
     }
 
@@ -133,6 +141,7 @@ final class LostRecord {
         Optional<Duration> retention = there.retention().flatMap(RetentionSetting::period);
         if (!retention.equals(own.retention().flatMap(RetentionSetting::period))) {
             add(
+                    LostKind.RETENTION,
                     LostChange.command(
                             "account retention",
                             login,
@@ -147,7 +156,10 @@ final class LostRecord {
                                     + expiry.trash().map(ExpiryPeriod::toString).orElse("default"),
                             "--junk="
                                     + expiry.junk().map(ExpiryPeriod::toString).orElse("default"));
-            add(LostChange.withOptions("account expiry", options, login), LaterChanges.EXPIRY);
+            add(
+                    LostKind.EXPIRY,
+                    LostChange.withOptions("account expiry", options, login),
+                    LaterChanges.EXPIRY);
         }
     }
 
@@ -159,16 +171,23 @@ final class LostRecord {
     private void names(DirectoryEntry there) {
         for (LoginName alias : aliasesOnlyOf(own.entry(), there)) {
             add(
+                    LostKind.NAMES,
                     LostChange.command("account alias --remove", login, alias),
                     LaterChanges.name(alias));
         }
         for (LoginName alias : aliasesOnlyOf(there, own.entry())) {
-            add(LostChange.command("account alias", login, alias).last(), LaterChanges.name(alias));
+            add(
+                    LostKind.NAMES,
+                    LostChange.command("account alias", login, alias).last(),
+                    LaterChanges.name(alias));
         }
         if (!there.login().equals(login)) {
             String command =
                     there.aliases().contains(login) ? "account rename --keep" : "account rename";
-            add(LostChange.command(command, login, there.login()).last(), LaterChanges.LOGIN);
+            add(
+                    LostKind.NAMES,
+                    LostChange.command(command, login, there.login()).last(),
+                    LaterChanges.LOGIN);
         }
     }
 

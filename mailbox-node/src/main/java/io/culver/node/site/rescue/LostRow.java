@@ -52,9 +52,12 @@ record LostRow(
     static List<LostChange> of(Rescue rescue, Survey.Found found) {
         RecordKey key = found.key();
         Optional<Octets> own = rescue.node().records().row(key);
-        return own.equals(found.row())
-                ? List.of()
-                : new LostRow(rescue, key, own, found.row(), rescue.changedHere(key.id())).all();
+        if (own.equals(found.row())) {
+            return List.of();
+        }
+        LostKind kind = found.row().isPresent() ? LostKind.CHANGED_ROW : LostKind.REMOVED_ROW;
+        var row = new LostRow(rescue, key, own, found.row(), rescue.changedHere(key.id()));
+        return row.all().stream().map(it -> it.about(kind)).toList();
     }
 
     private List<LostChange> all() {

@@ -71,8 +71,9 @@ final class LostSettings {
         if (fork.state().isEmpty()) {
             return List.of(
                     LostChange.comment(
-                            login,
-                            "its history does not reach back to the promotion; compare rights, mailboxes and filters by hand"));
+                                    login,
+                                    "its history does not reach back to the promotion; compare rights, mailboxes and filters by hand")
+                            .about(LostKind.UNKNOWN));
         }
         var lost = new LostSettings(rescue, login, fork.state().get(), fork.there(), fork.now());
         lost.account();
@@ -82,28 +83,37 @@ final class LostSettings {
         return lost.all;
     }
 
-    /** Adds the command if a value was changed there, and is another one here. */
-    private <T> void compare(Function<AccountState, T> value, Function<T, LostChange> command) {
-        compare(value.apply(fork), value.apply(there), value.apply(now), command);
+    private void add(LostKind kind, LostChange change) {
+        all.add(change.about(kind));
     }
 
-    private <T> void compare(T before, T wanted, T present, Function<T, LostChange> command) {
+    /** Adds the command if a value was changed there, and is another one here. */
+    private <T> void compare(
+            LostKind kind, Function<AccountState, T> value, Function<T, LostChange> command) {
+        compare(kind, value.apply(fork), value.apply(there), value.apply(now), command);
+    }
+
+    private <T> void compare(
+            LostKind kind, T before, T wanted, T present, Function<T, LostChange> command) {
         if (!wanted.equals(before) && !wanted.equals(present)) {
             LostChange change = command.apply(wanted);
-            all.add(present.equals(before) ? change : change.doubted(AT_BOTH));
+            add(kind, present.equals(before) ? change : change.doubted(AT_BOTH));
         }
     }
 
     private void account() {
         for (QuotaResource resource : QuotaResource.values()) {
             compare(
+                    LostKind.QUOTA,
                     it -> LostChange.quotaOptions(it.quotaSettings(), resource::equals),
                     it -> LostChange.withOptions("account quota", it, login));
         }
         compare(
+                LostKind.ANNOTATIONS,
                 AccountState::isSharedAccount,
                 it -> LostChange.command("account shared", login, it ? "on" : "off"));
         compare(
+                LostKind.ANNOTATIONS,
                 LostSettings::nameOptions,
                 it -> LostChange.withOptions("account names", it, login));
     }
@@ -135,6 +145,7 @@ final class LostSettings {
         Set<ScriptName> kept = scriptsOf(there).texts().keySet();
         kept.forEach(this::script);
         compare(
+                LostKind.ANNOTATIONS,
                 it -> scriptsOf(it).active(),
                 active ->
                         active.isPresent()
@@ -147,6 +158,7 @@ final class LostSettings {
 
     private void script(ScriptName name) {
         compare(
+                LostKind.ANNOTATIONS,
                 it -> Optional.ofNullable(scriptsOf(it).texts().get(name)),
                 text ->
                         text.map(LostChange.command("sieve put", login, name)::reading)
@@ -180,7 +192,7 @@ final class LostSettings {
                 present = now.mailbox(wanted.name()).filter(it -> name.equals(names.get(it.id())));
             }
             if (before.isEmpty() && present.isEmpty()) {
-                all.add(LostChange.command("mailbox create", login, name));
+                add(LostKind.MAILBOXES, LostChange.command("mailbox create", login, name));
             }
             if (before.isEmpty() || present.isPresent()) {
                 settings(name, before, wanted, present);
@@ -200,11 +212,11 @@ final class LostSettings {
         }
         LostChange command = LostChange.command("mailbox rename", login, from, to);
         if (!present.name().equals(before.name())) {
-            all.add(command.doubted(AT_BOTH));
+            add(LostKind.MAILBOXES, command.doubted(AT_BOTH));
         } else if (names.containsValue(to)) {
-            all.add(command.doubted("the name is taken"));
+            add(LostKind.MAILBOXES, command.doubted("the name is taken"));
         } else {
-            all.add(command);
+            add(LostKind.MAILBOXES, command);
             names.replaceAll((_, it) ->
                     (it + "/").startsWith(from + "/") ? to + it.substring(from.length()) : it);
         }
@@ -214,10 +226,11 @@ final class LostSettings {
     private void delete(MailboxState before, MailboxState present, Map<MailboxId, String> names) {
         String name = Objects.requireNonNull(names.get(before.id()));
         if (present.messages().count() == 0) {
-            all.add(LostChange.command("mailbox delete", login, name));
+            add(LostKind.MAILBOXES, LostChange.command("mailbox delete", login, name));
             names.remove(before.id());
         } else {
-            all.add(
+            add(
+                    LostKind.MAILBOXES,
                     LostChange.command("mailbox delete --with-messages", login, name)
                             .doubted("it has mail here"));
         }
@@ -231,12 +244,14 @@ final class LostSettings {
         if (wanted.use().isPresent()) {
             List<String> use = List.of("--as=" + TextForms.format(wanted.use().get()));
             compare(
+                    LostKind.MAILBOXES,
                     before.flatMap(MailboxState::use),
                     wanted.use(),
                     present.flatMap(MailboxState::use),
                     _ -> LostChange.withOptions("mailbox use", use, login, name));
         }
         compare(
+                LostKind.ANNOTATIONS,
                 before.flatMap(MailboxState::ownSeen).isPresent(),
                 wanted.ownSeen().isPresent(),
                 present.flatMap(MailboxState::ownSeen).isPresent(),
@@ -291,7 +306,12 @@ final class LostSettings {
         LostChange command = LostChange.withOptions("mailbox share", options, login, name);
         LostChange checked =
                 user.isPresent() ? command : command.doubted("the user has no account here");
-        compare(present.equals(afterRevocation) ? present : before, rights, present, _ -> checked);
+        compare(
+                LostKind.RIGHTS,
+                present.equals(afterRevocation) ? present : before,
+                rights,
+                present,
+                _ -> checked);
     }
 
     /** Somebody else may have the user's former name by now. */
@@ -314,7 +334,8 @@ final class LostSettings {
             if (before.filter(
                             it -> fork.isSubscribed(it.name()) != there.isSubscribed(wanted.name()))
                     .isPresent()) {
-                all.add(
+                add(
+                        LostKind.MAILBOXES,
                         LostChange.comment(
                                 login, "the subscription to " + wanted.name() + " was changed"));
             }
@@ -339,7 +360,8 @@ final class LostSettings {
                         .filter(it -> !it.flags().equals(earlier.next().flags()))
                         .count();
         if (count > 0) {
-            all.add(
+            add(
+                    LostKind.FLAGS,
                     LostChange.comment(
                             login, count + " messages got other flags in " + wanted.name()));
         }
@@ -351,7 +373,8 @@ final class LostSettings {
         for (AnnotationName name : names) {
             if (!HANDLED.matcher(name.value()).matches()
                     && !Objects.equals(before.values().get(name), wanted.values().get(name))) {
-                all.add(
+                add(
+                        LostKind.ANNOTATIONS,
                         LostChange.comment(
                                 login,
                                 "the annotation " + name + " of " + holder + " was changed"));

@@ -67,14 +67,17 @@ public final class RangeRescue {
     public record Report(
             long messages,
             long failed,
-            List<Rescued> outcomes,
+            List<Outcome> outcomes,
             List<String> commands,
             List<String> lastCommands) {}
+
+    /** With the key, as two accounts can have had one name. */
+    public record Outcome(RecordKey key, Rescued rescued) {}
 
     private final Rescue rescue;
     private final Order order;
     private final Consumer<News> out;
-    private final List<Rescued> outcomes = new ArrayList<>();
+    private final NamedOutcomes outcomes = new NamedOutcomes();
     private final List<LostChange> changes = new ArrayList<>();
     private long length;
     private long messages;
@@ -147,6 +150,7 @@ public final class RangeRescue {
     private Findings handle(Survey.Found found) {
         var findings =
                 new Findings(
+                        found.key(),
                         found.record()
                                 .map(it -> it.entry().login().value())
                                 .orElse(found.key().toString()));
@@ -201,8 +205,8 @@ public final class RangeRescue {
             return;
         }
         if (order.stage == Stage.COMMANDS) {
-            account.withFork(
-                    fork -> findings.changes.addAll(LostSettings.of(rescue, login.get(), fork)));
+            account.withFork(fork ->
+                    LostSettings.of(rescue, login.get(), fork).forEach(findings::leaveToOperator));
             return;
         }
         try {
@@ -223,9 +227,12 @@ public final class RangeRescue {
                 change.revocation().filter(_ -> !order.preview).ifPresent(Runnable::run);
                 findings.remarks.add(
                         "revocation: " + change.text().replace(findings.name + ": ", ""));
+            } else if (order.stage == Stage.REVOCATIONS && found.revocation().isPresent()) {
+                // Named now, so that the accounts with mail do not take its place.
+                change.kind().ifPresent(findings.kinds::add);
             } else if (order.stage == Stage.COMMANDS
                     && (change.revocation().isEmpty() || !order.preview)) {
-                findings.changes.add(change);
+                findings.leaveToOperator(change);
             }
         }
     }
@@ -262,7 +269,7 @@ public final class RangeRescue {
     private void add(Findings findings) {
         messages += findings.messages;
         failed += findings.failure.isPresent() ? 1 : 0;
-        findings.outcome().addTo(outcomes);
+        outcomes.add(findings.key, findings.outcome());
         for (LostChange change : findings.changes) {
             changes.add(change);
             length += change.line().length();
@@ -273,15 +280,12 @@ public final class RangeRescue {
     }
 
     private void report() {
-        out.accept(
-                News.noted(
-                        RecordJson.write(
-                                new Report(
-                                        messages, failed, outcomes, lines(false), lines(true)))));
+        var report = new Report(messages, failed, outcomes.take(), lines(false), lines(true));
+        out.accept(News.noted(RecordJson.write(report)));
         messages = 0;
         failed = 0;
         length = 0;
-        outcomes.clear();
+
         changes.clear();
     }
 

@@ -2,13 +2,14 @@ package io.culver.node.site.rescue;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What a rescue has done for one account or record.
  *
  * @param renumbered messages that have a new UID, as they were moved or expunged at the former
  *     primary
- * @param lost what a copied account lacks
+ * @param lost the kinds of changes that are not repeated, and what a copied account lacks
  * @param copied whether only the former primary had the account
  * @param remarks the revocations that were repeated, and the mail that was kept from other readers
  */
@@ -29,19 +30,19 @@ public record Rescued(
                 && remarks.isEmpty();
     }
 
-    /** Keeps the list within its bound. A failure takes the place of a success. */
-    void addTo(List<Rescued> named) {
-        if (isNothing() || named.contains(this)) {
-            return;
-        }
-        if (named.size() == RescueLimits.NAMED && failure.isPresent()) {
-            named.reversed().stream()
-                    .filter(it -> it.failure.isEmpty())
-                    .findFirst()
-                    .ifPresent(named::remove);
-        }
-        if (named.size() < RescueLimits.NAMED) {
-            named.add(this);
-        }
+    /** With a later report. Only one stage counts messages, and a node may repeat its report. */
+    Rescued and(Rescued later) {
+        return new Rescued(
+                name,
+                Math.max(messages, later.messages),
+                Math.max(renumbered, later.renumbered),
+                union(lost, later.lost),
+                failure.or(later::failure),
+                copied || later.copied,
+                union(remarks, later.remarks));
+    }
+
+    private static List<String> union(List<String> one, List<String> other) {
+        return Stream.concat(one.stream(), other.stream()).distinct().toList();
     }
 }

@@ -52,7 +52,7 @@ public final class SiteRescue {
     private final Consumer<String> commands;
     private final LongConsumer progress;
     private final String id;
-    private final List<Rescued> outcomes = new ArrayList<>();
+    private final NamedOutcomes outcomes = new NamedOutcomes();
     private final List<String> lastCommands = new ArrayList<>();
     private long messages;
     private long failed;
@@ -110,7 +110,10 @@ public final class SiteRescue {
         if (!isPreview) {
             positions().delete(ROW);
         }
-        return new Sums(messages, failed, outcomes);
+        return new Sums(
+                messages,
+                failed,
+                outcomes.take().stream().map(RangeRescue.Outcome::rescued).toList());
     }
 
     /**
@@ -149,11 +152,11 @@ public final class SiteRescue {
             // Two stages can fail at the same damage.
             long repeated =
                     report.outcomes().stream()
-                            .filter(it -> it.failure().isPresent())
-                            .filter(outcomes::contains)
+                            .filter(it -> it.rescued().failure().isPresent())
+                            .filter(it -> outcomes.hasFailed(it.key()))
                             .count();
             failed += report.failed() - repeated;
-            report.outcomes().forEach(it -> it.addTo(outcomes));
+            report.outcomes().forEach(it -> outcomes.add(it.key(), it.rescued()));
             report.commands().forEach(commands);
             lastCommands.addAll(report.lastCommands());
         }

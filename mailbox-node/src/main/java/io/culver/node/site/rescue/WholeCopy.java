@@ -115,7 +115,7 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
                         .owners()
                         .owner(account)
                         .executeAll(revocation.in(state).stream().toList());
-                findings.lost.add(
+                findings.remarks.add(
                         revocation.words(state) + ", as groups may have other users here");
             }
         }
