@@ -99,11 +99,23 @@ public interface AccountDirectory {
     /** Visits the accounts of a slice. Each account is in one, and stays there if it is renamed. */
     void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor);
 
+    /** The same for adjacent slices, which a store may read in one scan. */
+    default void forEach(
+            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        first.upTo(last).forEach(it -> forEach(it, visitor));
+    }
+
     /** Visits all records of deletions in the same way. */
     void forEachDeletion(Consumer<Deletion> visitor);
 
     /** Visits the records of deletions of a slice. Each is in one. */
     void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor);
+
+    /** The same for adjacent slices, which a store may read in one scan. */
+    default void forEachDeletion(
+            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        first.upTo(last).forEach(it -> forEachDeletion(it, visitor));
+    }
 
     /** Deletes the record of this account's deletion; succeeds if there is none. */
     void forgetDeletion(AccountId account);

@@ -27,4 +27,9 @@ public record DirectorySlice(int index) {
     public boolean contains(AccountId account) {
         return Math.floorMod(account.value().hashCode(), COUNT) == index;
     }
+
+    /** This slice and the following ones, with the last. */
+    public List<DirectorySlice> upTo(DirectorySlice last) {
+        return ALL.subList(index, last.index + 1);
+    }
 }

@@ -99,4 +99,10 @@ public interface SharingRecords {
      * record.
      */
     void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor);
+
+    /** The same for adjacent slices, which a store may read in one scan. */
+    default void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
+        first.upTo(last).forEach(it -> forEach(it, visitor));
+    }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -334,6 +335,15 @@ public abstract class AccountDirectoryContract {
             directory().delete(entry.login(), TIME);
             deletions.add(new Deletion(entry, TIME));
         }
+        List<Object> inRanges = new ArrayList<>();
+        for (List<DirectorySlice> some :
+                DirectorySlice.ALL.stream().gather(Gatherers.windowFixed(300)).toList()) {
+            directory().forEach(some.getFirst(), some.getLast(), inRanges::add);
+            directory().forEachDeletion(some.getFirst(), some.getLast(), inRanges::add);
+        }
+        entries.forEach(it -> assertEquals(1, Collections.frequency(inRanges, it)));
+        deletions.forEach(it -> assertEquals(1, Collections.frequency(inRanges, it)));
+
         List<Object> visited = new ArrayList<>();
         Set<DirectorySlice> used = new HashSet<>();
         for (DirectorySlice slice : DirectorySlice.ALL) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,13 @@ public abstract class RegistryContract {
         all.forEach(it -> assertTrue(registry().add(it)));
         List<Registry.Row> visited = new ArrayList<>();
         DirectorySlice.ALL.forEach(it -> registry().forEach(it, visited::add));
+        assertEquals(all, visited.stream().filter(it -> it.section().equals(section)).toList());
+
+        visited.clear();
+        for (List<DirectorySlice> some :
+                DirectorySlice.ALL.stream().gather(Gatherers.windowFixed(300)).toList()) {
+            registry().forEach(some.getFirst(), some.getLast(), visited::add);
+        }
         assertEquals(all, visited.stream().filter(it -> it.section().equals(section)).toList());
     }
 

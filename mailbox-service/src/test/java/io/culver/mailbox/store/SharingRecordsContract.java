@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Gatherers;
 import org.junit.jupiter.api.Test;
 
 /** The contract of {@link SharingRecords}. */
@@ -106,6 +107,17 @@ public abstract class SharingRecordsContract {
         List<List<AccountId>> visited = new ArrayList<>();
         DirectorySlice.ALL.forEach(
                 it -> records().forEach(it, (one, owner) -> visited.add(List.of(one, owner))));
+        assertEquals(1, Collections.frequency(visited, List.of(user, first.account())));
+
+        visited.clear();
+        for (List<DirectorySlice> some :
+                DirectorySlice.ALL.stream().gather(Gatherers.windowFixed(300)).toList()) {
+            records()
+                    .forEach(
+                            some.getFirst(),
+                            some.getLast(),
+                            (one, owner) -> visited.add(List.of(one, owner)));
+        }
         assertEquals(1, Collections.frequency(visited, List.of(user, first.account())));
     }
 }

@@ -184,7 +184,13 @@ final class CassandraAccountDirectory implements AccountDirectory {
 
     @Override
     public void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        accounts.forEach(slice, visitor);
+        forEach(slice, slice, visitor);
+    }
+
+    @Override
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        accounts.forEach(first, last, visitor);
     }
 
     @Override
@@ -194,7 +200,13 @@ final class CassandraAccountDirectory implements AccountDirectory {
 
     @Override
     public void forEachDeletion(DirectorySlice slice, Consumer<Deletion> visitor) {
-        deletions.forEach(slice, visitor);
+        forEachDeletion(slice, slice, visitor);
+    }
+
+    @Override
+    public void forEachDeletion(
+            DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        deletions.forEach(first, last, visitor);
     }
 
     @Override

@@ -90,8 +90,8 @@ final class DeletedAccountTable {
         client.scan(list.bind().setPageSize(PAGE_ROWS), row -> visitor.accept(deletion(row)));
     }
 
-    void forEach(DirectorySlice slice, Consumer<Deletion> visitor) {
-        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, listRange, list)
+    void forEach(DirectorySlice first, DirectorySlice last, Consumer<Deletion> visitor) {
+        TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, listRange, list)
                 .ifPresent(it ->
                         client.scan(
                                 it.setPageSize(PAGE_ROWS), row -> visitor.accept(deletion(row))));

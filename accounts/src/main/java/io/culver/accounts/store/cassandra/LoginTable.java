@@ -162,8 +162,8 @@ final class LoginTable {
                                 new Keyed(new LoginName(Columns.text(row, "login")), entry(row))));
     }
 
-    void forEach(DirectorySlice slice, Consumer<DirectoryEntry> visitor) {
-        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, listRange, list)
+    void forEach(DirectorySlice first, DirectorySlice last, Consumer<DirectoryEntry> visitor) {
+        TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, listRange, list)
                 .ifPresent(it ->
                         client.scan(it.setPageSize(PAGE_ROWS), row -> visitor.accept(entry(row))));
     }

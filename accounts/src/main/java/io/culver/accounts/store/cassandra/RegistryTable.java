@@ -141,7 +141,12 @@ final class RegistryTable implements Registry {
 
     @Override
     public void forEach(DirectorySlice slice, Consumer<Row> visitor) {
-        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, scanRange, scan)
+        forEach(slice, slice, visitor);
+    }
+
+    @Override
+    public void forEach(DirectorySlice first, DirectorySlice last, Consumer<Row> visitor) {
+        TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, scanRange, scan)
                 .ifPresent(it ->
                         client.scan(
                                 it.setPageSize(PAGE_ROWS),

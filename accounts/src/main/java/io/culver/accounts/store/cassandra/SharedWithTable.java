@@ -135,7 +135,13 @@ final class SharedWithTable implements SharingRecords {
 
     @Override
     public void forEach(DirectorySlice slice, BiConsumer<AccountId, AccountId> visitor) {
-        TokenRanges.select(slice.index(), slice.index(), DirectorySlice.BITS, scanRange, scan)
+        forEach(slice, slice, visitor);
+    }
+
+    @Override
+    public void forEach(
+            DirectorySlice first, DirectorySlice last, BiConsumer<AccountId, AccountId> visitor) {
+        TokenRanges.select(first.index(), last.index(), DirectorySlice.BITS, scanRange, scan)
                 .ifPresent(it ->
                         client.scan(
                                 it.setPageSize(PAGE_ROWS),

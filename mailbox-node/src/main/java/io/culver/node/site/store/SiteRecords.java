@@ -153,14 +153,17 @@ public record SiteRecords(
                         flush.run();
                     }
                 };
-        for (DirectorySlice slice : slices) {
-            if (slice.index() == 0) {
+        for (List<DirectorySlice> run : adjacent(slices)) {
+            DirectorySlice first = run.getFirst();
+            DirectorySlice last = run.getLast();
+            if (first.index() == 0) {
                 each.accept(() -> RecordKey.SCRIPTS);
             }
             accounts()
                     .registry()
                     .forEach(
-                            slice,
+                            first,
+                            last,
                             row -> {
                                 if (here.catalogue().isShipped(row.section())) {
                                     RecordKey key = RecordKey.of(row);
@@ -170,17 +173,31 @@ public record SiteRecords(
             accounts()
                     .sharing()
                     .forEach(
-                            slice,
+                            first,
+                            last,
                             (user, owner) -> each.accept(() -> RecordKey.ofShare(user, owner)));
-            accounts().directory().forEach(slice, it -> each.accept(() -> recorded(it)));
+            accounts().directory().forEach(first, last, it -> each.accept(() -> recorded(it)));
             accounts()
                     .directory()
                     .forEachDeletion(
-                            slice, it -> each.accept(() -> RecordKey.of(it.entry().account())));
+                            first,
+                            last,
+                            it -> each.accept(() -> RecordKey.of(it.entry().account())));
         }
         if (!batch.isEmpty()) {
             flush.run();
         }
+    }
+
+    private static List<List<DirectorySlice>> adjacent(List<DirectorySlice> slices) {
+        List<List<DirectorySlice>> runs = new ArrayList<>();
+        for (DirectorySlice slice : slices) {
+            if (runs.isEmpty() || runs.getLast().getLast().index() + 1 != slice.index()) {
+                runs.add(new ArrayList<>());
+            }
+            runs.getLast().add(slice);
+        }
+        return runs;
     }
 
     private RecordKey recorded(DirectoryEntry entry) {
