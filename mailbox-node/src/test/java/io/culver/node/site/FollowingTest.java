@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.mailbox.domain.MailboxState;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.limits.CheckpointLimits;
 import io.culver.mailbox.store.Head;
 import io.culver.model.AccountId;
-import io.culver.model.EmailId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
@@ -30,8 +30,6 @@ import io.culver.node.site.store.SiteRows;
 import io.culver.node.walk.NodeJobs;
 import io.culver.node.walk.WalkTopic;
 import io.culver.proto.routing.Nodes;
-import io.culver.testkit.Eventually;
-import io.culver.testkit.ManualClock;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
@@ -45,71 +43,18 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What following costs, and what happens at its bounds. */
-class FollowingTest {
-    private static final AccountId ADA = id(0);
-    private static final AccountId BOB = id(1);
-
-    private final ManualClock clock = new ManualClock();
-    private final ManualClock primaryClock = new ManualClock();
-    private final SimulatedSite primary = new SimulatedSite(primaryClock, 1);
-    private final SimulatedSite standby = new SimulatedSite(clock, 2);
-
-    private static AccountId id(int number) {
-        return new AccountId(new UUID(1, number));
-    }
-
-    private List<AccountId> pair(int count) {
-        advance(Duration.ofDays(300));
-        for (int i = 0; i < count; i++) {
-            primary.add(id(i), "user" + i);
-            primary.deliver(id(i), "first");
-        }
-        standby.follow(primary, primary.asPrimary.add("other"));
-        standby.catchUp();
-        advance(Duration.ofSeconds(1));
-        return IntStream.range(0, count).mapToObj(FollowingTest::id).toList();
-    }
-
-    @AfterEach
-    void close() {
-        primary.close();
-        standby.close();
-    }
-
-    private void advance(Duration time) {
-        clock.advance(time);
-        primaryClock.advance(time);
-    }
-
-    private Instant complete() {
-        return standby.here.rows().completeness().time().orElseThrow();
-    }
-
-    private List<LeftOut> leftOut() {
-        return standby.here.rows().allLeftOut().toList();
-    }
-
-    private void assertSame(AccountId account) {
-        assertEquals(
-                primary.picture(account, primary.state(account)),
-                standby.picture(account, standby.state(account)));
-    }
-
+class FollowingTest extends FollowedPrimary {
     private Map<String, Integer> callsOfAPass() {
         Map<String, Integer> calls = new ConcurrentHashMap<>();
         standby.onLink =
@@ -119,10 +64,6 @@ class FollowingTest {
                 };
         standby.pass();
         return calls;
-    }
-
-    private static String text(int octets) {
-        return "Subject: large\r\n\r\n" + "a line\r\n".repeat(octets / 8);
     }
 
     @Test
@@ -279,87 +220,6 @@ class FollowingTest {
         return standby.core.node().meters().timer("culver_owner_load_seconds").count();
     }
 
-    /**
-     * Begins a pass, and returns once this many calls for contents have hung for longer than a
-     * turn.
-     */
-    private CompletableFuture<Void> passWithHangingContents(
-            int calls, CompletableFuture<Boolean> released) {
-        var hanging = new Semaphore(0);
-        standby.onLink =
-                (name, _, call) -> {
-                    if (name.equals("Primary.contents")) {
-                        hanging.release();
-                        released.join();
-                    }
-                    return call.get();
-                };
-        var pass = CompletableFuture.runAsync(standby::pass, Thread::startVirtualThread);
-        hanging.acquireUninterruptibly(calls);
-        advance(SiteLimits.TURN.plusSeconds(1));
-        return pass;
-    }
-
-    private void passUntilNothingIsLeftOut() {
-        Eventually.eventually(() -> {
-            standby.pass();
-            return leftOut().isEmpty();
-        });
-    }
-
-    @Test
-    void aLargeAccountHoldsUpNoOther() {
-        var _ = pair(2);
-        Instant before = complete();
-        primary.deliver(ADA, text(SiteLimits.BROUGHT_CONTENTS));
-        var released = new CompletableFuture<Boolean>();
-        passWithHangingContents(1, released).join();
-
-        primary.deliver(ADA, "meanwhile");
-        primary.deliver(BOB, "meanwhile");
-        standby.pass();
-        assertEquals(clock.instant(), complete());
-        assertSame(BOB);
-        assertEquals(
-                List.of(Optional.of(before)), leftOut().stream().map(LeftOut::complete).toList());
-
-        released.complete(true);
-        Eventually.eventually(() -> standby.state(ADA).messageCount() == 2);
-        assertEquals(1, leftOut().size());
-        passUntilNothingIsLeftOut();
-        assertSame(ADA);
-    }
-
-    @Test
-    void fewTurnsAreDetachedAndEachEndsAfterAMessage() {
-        List<AccountId> all = pair(SiteLimits.DETACHED + 1);
-        all.forEach(it -> primary.deliver(it, text(SiteLimits.BROUGHT_CONTENTS)));
-        all.forEach(it -> primary.deliver(it, "third"));
-        var released = new CompletableFuture<Boolean>();
-        CompletableFuture<Void> pass = passWithHangingContents(all.size(), released);
-        Eventually.eventually(() -> leftOut().size() == SiteLimits.DETACHED);
-
-        Instant before = complete();
-        standby.pass(); // finds one account neither complete nor left out
-        assertEquals(before, complete());
-
-        AccountId detached = leftOut().getFirst().key().id();
-        advance(SiteLimits.DETACHED_TURN.plusSeconds(1));
-        released.complete(true);
-        pass.join();
-        List<Object> resumed = new CopyOnWriteArrayList<>();
-        standby.onLink =
-                (name, arguments, call) -> {
-                    if (name.equals("Primary.contents") && arguments.getFirst().equals(detached)) {
-                        resumed.add(arguments.get(1));
-                    }
-                    return call.get();
-                };
-        passUntilNothingIsLeftOut();
-        assertEquals(List.of(List.of(new EmailId(3))), resumed);
-        all.forEach(this::assertSame);
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {20, -20})
     void statesTheEarlierOfBothClocks(int minutesFast) {
@@ -456,5 +316,23 @@ class FollowingTest {
                 };
         walk.run(Optional.empty(), _ -> {});
         assertThrows(MailException.class, () -> walk.run(Optional.empty(), _ -> {}));
+    }
+
+    @Test
+    void scansAdjacentSlicesTogether() {
+        List<List<Object>> scanned = new ArrayList<>();
+        primary.onStore =
+                (name, arguments, call) -> {
+                    if (name.equals("Registry.forEach")) {
+                        scanned.add(arguments.subList(0, 2));
+                    }
+                    return call.get();
+                };
+        primary.node.records().keys(slices(0, 1, 2, 4, 7, 8), _ -> {});
+        assertEquals(List.of(slices(0, 2), slices(4, 4), slices(7, 8)), scanned);
+    }
+
+    private static List<DirectorySlice> slices(int... indexes) {
+        return IntStream.of(indexes).mapToObj(DirectorySlice::new).toList();
     }
 }

@@ -104,6 +104,13 @@ final class AccountTurn implements LogCopy.Watcher {
         return wasLeftOut;
     }
 
+    /** Whether it is left out only for lack of time, and has a log that can be continued. */
+    boolean isCatchingUp() {
+        return row.stored().filter(it -> it.cause() == LeftOut.Cause.UNFINISHED).isPresent()
+                && missing.isEmpty()
+                && prepared.flatMap(Own::head).filter(it -> !it.isFollowing()).isPresent();
+    }
+
     /**
      * Reads what is here, and returns what to request. Absent after a failure: {@link #take} reads
      * again, and reports it.

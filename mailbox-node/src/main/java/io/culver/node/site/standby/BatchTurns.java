@@ -1,20 +1,29 @@
 package io.culver.node.site.standby;
 
+import io.culver.mailbox.codec.EntryCodec;
+import io.culver.mailbox.domain.Entry;
+import io.culver.mailbox.owner.ShippedLog;
 import io.culver.mailbox.peer.StandbyWork;
 import io.culver.model.AccountId;
+import io.culver.model.EmailId;
+import io.culver.model.EntryHash;
+import io.culver.model.EntryId;
 import io.culver.model.ModSeq;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.link.Together;
 import io.culver.node.site.store.Completeness;
 import io.culver.node.site.store.LeftOut;
+import io.culver.node.transfer.move.AccountPart;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -122,10 +131,40 @@ final class BatchTurns {
         if (!batch.holdsOthersUp() || Together.isInTurn()) {
             return turn.take(fetched);
         }
+        // Otherwise a store that needs longer than a turn for anything would leave it out for good.
+        if (turn.isCatchingUp() && fetched.filter(BatchTurns::needsNoOtherCall).isPresent()) {
+            return turn.take(fetched);
+        }
         if (turn.wasLeftOut() && node.now().isAfter(late)) {
             return Assignment.Outcome.unconfirmed(turn.key(), Assignment.Ending.LEFT_OUT);
         }
         return running.takeBriefly(turn, fetched);
+    }
+
+    private static boolean needsNoOtherCall(Primary.Fetched fetched) {
+        Primary.Account there = fetched.account();
+        if (there.relation() != ShippedLog.Relation.CONTINUES) {
+            return false;
+        }
+        List<Entry> entries;
+        try {
+            entries = there.entries().stream().map(it -> EntryCodec.decode(it).entry()).toList();
+        } catch (RuntimeException _) {
+            return false; // its turn reports that
+        }
+        boolean reachesHead =
+                entries.isEmpty()
+                        || there.head()
+                                .map(EntryId::hash)
+                                .equals(Optional.of(EntryHash.of(there.entries().getLast())));
+        Set<EmailId> brought =
+                fetched.contents().stream()
+                        .map(AccountPart.Content::email)
+                        .collect(Collectors.toSet());
+        return reachesHead
+                && entries.stream()
+                        .flatMap(it -> it.change().contents().stream())
+                        .allMatch(it -> brought.contains(it.email()));
     }
 
     private Assignment.Outcome takeRecord(Assignment.Item item) {
