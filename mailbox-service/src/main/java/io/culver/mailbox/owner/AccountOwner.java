@@ -181,7 +181,7 @@ public final class AccountOwner {
      * @throws MailException {@code NO_SUCH_ACCOUNT}, {@code UNAVAILABLE}, {@code CORRUPTION}
      */
     public AccountState current() {
-        return damaged.watch(account, () -> timeline.catchUp(heads.read()).state());
+        return damaged.watch(account, () -> timeline.current(heads::read).state());
     }
 
     /** As {@link #current}, but maybe only the state of an {@link Outline}. */

@@ -152,6 +152,16 @@ public final class AccountOwners implements AutoCloseable {
                 () -> new PastReader(account, environment, head).follow(known, near, visitor));
     }
 
+    /**
+     * Whether the account is in memory, and this is its last change there. Never reads the store.
+     */
+    public boolean isLoadedAt(AccountId account, ModSeq seq) {
+        return owners.find(account)
+                .flatMap(AccountOwner::known)
+                .filter(it -> it.seq().equals(seq))
+                .isPresent();
+    }
+
     /** The account's last change, by one read. Can fail with {@code NO_SUCH_ACCOUNT}. */
     public ModSeq lastChange(AccountId account) {
         return damaged.requireHead(account).seq();

@@ -202,6 +202,21 @@ final class Timeline {
                         it -> it.seq().isAfter(ModSeq.ZERO) && it.seq().equals(lastWithoutOutline));
     }
 
+    /** The account with all changes before the call. A load reads the head itself. */
+    LoadedAccount current(Supplier<Head> latest) {
+        // Callers who find a load running share one read, instead of failing one after the other.
+        if (loaded == null && lock.tryLock()) {
+            try {
+                if (loaded == null) {
+                    return load();
+                }
+            } finally {
+                lock.unlock();
+            }
+        }
+        return catchUp(latest.get());
+    }
+
     /** The account up to this head or later. */
     LoadedAccount catchUp(Head head) {
         LoadedAccount now = loaded();

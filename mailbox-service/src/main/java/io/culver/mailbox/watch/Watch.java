@@ -100,8 +100,11 @@ public final class Watch implements AutoCloseable {
             if (known == null) {
                 follow(account, since);
             }
-            // Front ends repeat a subscription whenever they renew the grant of a login.
-            if (known == null || known.announced.isAfter(since)) {
+            if (known == null && owners.isLoadedAt(account, since)) {
+                // Only another node can have made a later change. Most polls end before this check.
+                schedule.addToNextSecond(account);
+            } else if (known == null || known.announced.isAfter(since)) {
+                // Front ends repeat a subscription whenever they renew the grant of a login.
                 unchecked.add(account, () -> check(account, since));
             }
         } finally {

@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,6 +29,9 @@ final class WatchSchedule {
     /** Accounts whose last check failed. */
     private final Set<AccountId> failed = new HashSet<>();
 
+    /** Accounts that are due in the next second, whatever their own one is. */
+    private final Set<AccountId> soon = new LinkedHashSet<>();
+
     private int second;
 
     /** For how many more seconds all accounts have the short interval. */
@@ -42,6 +46,7 @@ final class WatchSchedule {
         if (watches != null && watches.remove(watch) && watches.isEmpty()) {
             slot(account).remove(account);
             failed.remove(account);
+            soon.remove(account);
         }
     }
 
@@ -56,6 +61,11 @@ final class WatchSchedule {
         }
     }
 
+    /** Makes a watched account due once more. */
+    synchronized void addToNextSecond(AccountId account) {
+        soon.add(account);
+    }
+
     /** Gives all accounts the short interval, for the length of a usual one. */
     synchronized void shorten() {
         shortenedFor = SECONDS;
@@ -64,7 +74,8 @@ final class WatchSchedule {
     /** Advances by one second, and returns the accounts that are due. */
     synchronized List<AccountId> nextSecond() {
         second = (second + 1) % SECONDS;
-        List<AccountId> due = new ArrayList<>();
+        Set<AccountId> due = new LinkedHashSet<>(soon);
+        soon.clear();
         for (int slot = second % SHORT_SECONDS; slot < SECONDS; slot += SHORT_SECONDS) {
             for (AccountId account : slots.get(slot).keySet()) {
                 if (failed.remove(account) || slot == second || shortenedFor > 0) {
@@ -73,7 +84,7 @@ final class WatchSchedule {
             }
         }
         shortenedFor = Math.max(0, shortenedFor - 1);
-        return due;
+        return List.copyOf(due);
     }
 
     private Map<AccountId, List<Watch>> slot(AccountId account) {

@@ -38,6 +38,7 @@ class IdleWatchesTest {
     /** The accounts whose heads the watching node has read. */
     private final List<AccountId> reads = new CopyOnWriteArrayList<>();
 
+    private final AccountOwners node;
     private final Watches watches;
     private boolean isStoreDown;
     private int statements;
@@ -67,7 +68,8 @@ class IdleWatchesTest {
                         return heads;
                     }
                 });
-        watches = new Watches(rig.node(), Runnable::run, new SimpleMeterRegistry());
+        node = rig.node();
+        watches = new Watches(node, Runnable::run, new SimpleMeterRegistry());
     }
 
     @ParameterizedTest
@@ -91,6 +93,29 @@ class IdleWatchesTest {
         statements = 0;
         assertEachOnce(readsWithin(60));
         assertTrue(statements <= ACCOUNTS / 10 + 60, statements + " statements");
+    }
+
+    @Test
+    void aPollReadsOneHeadAlsoIfItLoadsTheAccount() {
+        AccountId account = accounts.getFirst();
+        Watch frontEnd = watches.begin("imap");
+
+        frontEnd.subscribe(account, node.owner(account).current().seq());
+        frontEnd.unsubscribe(account);
+        watches.tick();
+
+        assertEquals(List.of(account), reads);
+    }
+
+    @Test
+    void findsAnotherNodesChangeJustBeforeTheSubscriptionInTheNextSecond() {
+        accounts.forEach(it -> node.owner(it).current());
+        changeAll();
+        Watch frontEnd = frontEnds(1).getFirst();
+
+        readsWithin(1);
+
+        assertEquals(Set.copyOf(accounts), changed(frontEnd));
     }
 
     @Test
