@@ -38,12 +38,13 @@ public record MetaPage(Map<EmailId, StoredMeta> found, Set<EmailId> damaged, int
             List<EmailId> ids,
             int batch,
             Function<List<EmailId>, Map<EmailId, byte[]>> rows) {
-        return read(ids, batch, List.of(Source.whole(account, rows)));
+        List<Source> only = List.of(Source.whole(account, rows));
+        return read(ids, batch, only, only);
     }
 
     /**
      * The same for a store with slim metas. A meta is written in its new form before the other is
-     * deleted, so a reader who has missed both finds the whole one at the second attempt.
+     * deleted, so a reader who has missed both finds it at the second attempt.
      */
     public static MetaPage read(
             AccountId account,
@@ -53,15 +54,21 @@ public record MetaPage(Map<EmailId, StoredMeta> found, Set<EmailId> damaged, int
             Function<List<EmailId>, Map<EmailId, byte[]>> slimRows) {
         Source whole = Source.whole(account, wholeRows);
         var slim = new Source(slimRows, (id, row) -> StoredMeta.openSlim(account, id, row));
-        return read(ids, batch, List.of(whole, slim, whole));
+        return read(ids, batch, List.of(whole, slim, whole), List.of(slim, whole, slim));
     }
 
-    private static MetaPage read(List<EmailId> ids, int batch, List<Source> sources) {
+    /**
+     * Neighbours are of the same age, so a batch begins where the last meta before it was found.
+     */
+    private static MetaPage read(
+            List<EmailId> ids, int batch, List<Source> usual, List<Source> afterSlim) {
         Map<EmailId, StoredMeta> found = HashMap.newHashMap(ids.size());
         Set<EmailId> damaged = new HashSet<>();
         int covered = 0;
         long octets = 0;
         while (covered < ids.size() && octets < MailboxLimits.META_PAGE_OCTETS) {
+            StoredMeta last = covered == 0 ? null : found.get(ids.get(covered - 1));
+            List<Source> sources = last != null && last.isSlim() ? afterSlim : usual;
             List<EmailId> missing = ids.subList(covered, Math.min(covered + batch, ids.size()));
             covered += missing.size();
             for (Source source : sources) {

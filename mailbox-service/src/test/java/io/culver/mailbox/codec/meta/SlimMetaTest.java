@@ -236,4 +236,29 @@ class SlimMetaTest {
         var _ = MetaPage.read(ACCOUNT, List.of(EMAIL), 1, rows, rows);
         assertEquals(1, reads.get());
     }
+
+    @Test
+    void aListOfOldMailLooksForWholeMetasOnce() {
+        List<EmailId> ids = List.of(new EmailId(1), new EmailId(2), new EmailId(3), new EmailId(4));
+        EmailId recent = ids.getLast();
+        List<EmailId> soughtWhole = new ArrayList<>();
+        Function<List<EmailId>, Map<EmailId, byte[]>> whole =
+                batch -> {
+                    soughtWhole.addAll(batch);
+                    return batch.contains(recent)
+                            ? Map.of(recent, StoredMeta.seal(ACCOUNT, recent, USUAL))
+                            : Map.of();
+                };
+        Function<List<EmailId>, Map<EmailId, byte[]>> slim =
+                batch -> {
+                    EmailId id = batch.getFirst();
+                    byte[] row =
+                            StoredMeta.slimmed(ACCOUNT, id, StoredMeta.seal(ACCOUNT, id, USUAL))
+                                    .orElseThrow();
+                    return id.equals(recent) ? Map.of() : Map.of(id, row);
+                };
+
+        assertEquals(Set.copyOf(ids), MetaPage.read(ACCOUNT, ids, 1, whole, slim).found().keySet());
+        assertEquals(List.of(ids.getFirst(), recent), soughtWhole);
+    }
 }
