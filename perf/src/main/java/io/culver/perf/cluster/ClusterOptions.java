@@ -39,7 +39,7 @@ record ClusterOptions(
             throw new IllegalArgumentException("James is measured with one replica only");
         }
         for (Row row : rows) {
-            if (hasJames && !row.suitsJames()) {
+            if (hasJames && checkout.isEmpty() && !row.suitsJames()) {
                 throw new IllegalArgumentException("James has no row " + row.text());
             }
         }
@@ -80,7 +80,7 @@ record ClusterOptions(
             }
         }
         return new ClusterOptions(
-                only.isEmpty() ? usual(isQuick, hasJames) : List.copyOf(only),
+                only.isEmpty() ? usual(isQuick, hasJames && checkout.isEmpty()) : List.copyOf(only),
                 isQuick,
                 Duration.ofMinutes(isQuick ? 0 : minutes),
                 replicas,
@@ -90,10 +90,10 @@ record ClusterOptions(
                 chunkLengths);
     }
 
-    private static List<Row> usual(boolean isQuick, boolean hasJames) {
+    private static List<Row> usual(boolean isQuick, boolean isBesideJamesOnly) {
         return Stream.of(Row.values())
                 .filter(it -> !isQuick || it != Row.LATE_POLL)
-                .filter(it -> !hasJames || it.suitsJames())
+                .filter(it -> !isBesideJamesOnly || it.suitsJames())
                 .toList();
     }
 

@@ -83,7 +83,9 @@ final class ClusterRun implements AutoCloseable {
     private void measureWork(Row row) throws IOException, InterruptedException {
         try (var rounds = new Rounds(bench)) {
             for (Subject it : subjects) {
-                rounds.add(it, it.prepare(row));
+                if (it.has(row)) {
+                    rounds.add(it, it.prepare(row));
+                }
             }
             rounds.measure(endOf(row)).forEach((server, costs) -> results.add(row, server, costs));
         }

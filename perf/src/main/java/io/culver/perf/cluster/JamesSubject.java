@@ -55,6 +55,11 @@ final class JamesSubject implements Subject {
     }
 
     @Override
+    public boolean has(Row row) {
+        return row.suitsJames();
+    }
+
+    @Override
     public Work prepare(Row row) throws IOException {
         return switch (row) {
             case NOOP -> users.noops();

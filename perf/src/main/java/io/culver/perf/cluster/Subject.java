@@ -22,6 +22,10 @@ interface Subject extends AutoCloseable {
         return false;
     }
 
+    default boolean has(Row row) {
+        return true;
+    }
+
     /** Makes the accounts, mail and connections that a row needs. */
     Work prepare(Row row) throws IOException, InterruptedException;
 
