@@ -183,7 +183,8 @@ public final class SiteTopic implements Topic {
                 mail.indexCopies(),
                 mail.notices(),
                 core.copy(),
-                core.secrets());
+                core.secrets(),
+                mail.identifiers());
     }
 
     /**

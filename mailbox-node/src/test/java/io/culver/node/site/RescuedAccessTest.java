@@ -12,6 +12,7 @@ import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.Request;
 import io.culver.model.AccessControlList;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailboxName;
 import io.culver.model.Secret;
@@ -80,6 +81,25 @@ class RescuedAccessTest extends Takeover {
         assertEquals(1, rescue());
         assertEquals(List.of("private"), in("Archive/Private"));
         assertEquals(List.of(), readByBob());
+    }
+
+    @Test
+    void removalFromAnExcludedGroupOpensNothing() {
+        old.share(ADA, ARCHIVE, "anyone", "lr");
+        old.share(ADA, ARCHIVE, "-$team", "lr");
+        old.groups().add(TEAM, BOBS);
+        takeOver();
+        old.groups().remove(TEAM, BOBS);
+        next.file(ADA, ARCHIVE, "not for the team");
+
+        assertEquals(0, rescue());
+
+        assertEquals(List.of(GroupName.UNKNOWN), List.copyOf(next.groups().recorded(BOB)));
+        assertEquals(List.of(), readByBob());
+        assertEquals(
+                List.of(
+                        "# it opens mailboxes from which a former group has excluded the user: culver group remove '(unknown)' bob"),
+                commands);
     }
 
     @Test

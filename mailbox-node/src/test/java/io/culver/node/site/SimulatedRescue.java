@@ -47,6 +47,8 @@ final class SimulatedRescue {
     /** Second deliveries, and rescued messages that were deleted. */
     private final Set<String> unwanted = new HashSet<>();
 
+    private String rightsBefore = "";
+
     SimulatedRescue(
             SimulatedSite former,
             SimulatedSite primary,
@@ -78,6 +80,7 @@ final class SimulatedRescue {
         if (common.size() > 1 && random.nextBoolean()) {
             loseAReader(common.getFirst(), common.getLast());
         }
+        rightsBefore = rights(primary) + "\nat the former primary: " + rights(former);
         Set<Reading> allowed = readings(former, primary);
         allowed.addAll(readings(primary, former));
         common.stream().filter(_ -> random.nextBoolean()).forEach(this::expireMoved);
@@ -246,6 +249,25 @@ final class SimulatedRescue {
                 "invariant 6: came a second time");
         Set<Reading> further = readings(primary, primary);
         further.removeAll(allowed);
-        assertEquals(Set.of(), further, "invariant 6: new readers");
+        assertEquals(
+                Set.of(),
+                further,
+                () ->
+                        "invariant 6: new readers; before: "
+                                + rightsBefore
+                                + "; now: "
+                                + rights(primary));
+    }
+
+    /** For the report of a failure. */
+    private static String rights(SimulatedSite site) {
+        var text = new StringBuilder();
+        for (AccountId account : accounts(site)) {
+            text.append("\n%s in %s".formatted(account, site.groups().recorded(account)));
+            site.state(account).mailboxes().stream()
+                    .filter(it -> !it.acl().entries().isEmpty())
+                    .forEach(it -> text.append("\n  %s %s".formatted(it.name(), it.acl())));
+        }
+        return text.toString();
     }
 }

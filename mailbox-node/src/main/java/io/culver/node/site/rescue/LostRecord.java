@@ -113,11 +113,13 @@ final class LostRecord {
         Set<GroupName> there =
                 listed.orElseGet(() ->
                         rescue.groupsThere(Set.of(account), here).getOrDefault(account, Set.of()));
+        var removal = new GroupRemoval(rescue, account, login);
+        removal.remainder(here).ifPresent(it -> add(LostKind.GROUPS, it));
         for (GroupName group : onlyIn(here, there)) {
             add(
                     LostKind.GROUPS,
                     LostChange.command("group remove", group.value(), login)
-                            .repeatedBy(() -> rescue.groups().remove(group, login)),
+                            .repeatedBy(() -> removal.remove(group)),
                     LaterChanges.group(group));
         }
         for (GroupName group : onlyIn(there, here)) {

@@ -8,6 +8,7 @@ import io.culver.mailbox.contents.AppendMessages;
 import io.culver.mailbox.peer.StoreCopy;
 import io.culver.mailbox.peer.StoredSecrets;
 import io.culver.mailbox.search.IndexCopies;
+import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Store;
 import io.culver.mailbox.upkeep.AccountLives;
 import io.culver.mailbox.upkeep.AccountRemoval;
@@ -26,4 +27,5 @@ public record SiteParts(
         IndexCopies indexCopies,
         NewMailNotices notices,
         StoreCopy copy,
-        StoredSecrets secrets) {}
+        StoredSecrets secrets,
+        AclIdentifiers identifiers) {}
