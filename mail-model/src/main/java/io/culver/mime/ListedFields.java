@@ -19,10 +19,23 @@ import java.util.stream.Stream;
  * message has none.
  */
 public final class ListedFields {
+    private static final String[] OF_ENVELOPE = {
+        "date",
+        "subject",
+        "from",
+        "sender",
+        "reply-to",
+        "to",
+        "cc",
+        "bcc",
+        "in-reply-to",
+        "message-id"
+    };
+
     private static final List<String> BY_USER =
             List.of(
                     // the envelope, threads, and the recipient in events
-                    "date subject from sender reply-to to cc bcc in-reply-to message-id",
+                    String.join(" ", OF_ENVELOPE),
                     "references delivered-to",
                     // Thunderbird
                     "content-type newsgroups priority x-priority",
@@ -71,6 +84,6 @@ public final class ListedFields {
      * The envelope of a message with these fields. Old mail relies on the result never changing.
      */
     public static Envelope envelope(byte[] fields) {
-        return EnvelopeReader.read(HeaderBlock.of(fields), new ParseBudget());
+        return EnvelopeReader.read(HeaderBlock.of(fields, OF_ENVELOPE), new ParseBudget());
     }
 }
