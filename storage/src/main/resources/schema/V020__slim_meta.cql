@@ -11,6 +11,6 @@ CREATE TABLE IF NOT EXISTS slim_meta (
 
 -- A small message repeats the header of its meta, and neighbours repeat each other. These statements
 -- rewrite nothing: they apply to the files of later compactions.
-ALTER TABLE message_meta WITH compression = {'class': 'ZstdCompressor', 'chunk_length_in_kb': 64};
+ALTER TABLE message_meta WITH compression = {'class': 'ZstdCompressor', 'chunk_length_in_kb': 32};
 ALTER TABLE sort_keys WITH compression = {'class': 'ZstdCompressor', 'chunk_length_in_kb': 64, 'compression_level': 9};
 ALTER TABLE parcel WITH compression = {'class': 'ZstdCompressor', 'chunk_length_in_kb': 16};
