@@ -82,6 +82,10 @@ final class CachedAttributes {
                         || cache.isRepeated(key(emails.getFirst(), "*" + cacheKeys.hashCode()));
     }
 
+    boolean isCacheable() {
+        return isCacheable;
+    }
+
     /** Makes this content the current one; returns false if its metadata is needed. */
     boolean load(EmailId email) {
         if (!isCacheable) {

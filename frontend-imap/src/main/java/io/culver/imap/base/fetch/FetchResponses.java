@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -177,6 +178,11 @@ final class FetchResponses {
 
     /** Writes a message, or adds it to the batch if its octets must be read. */
     private void write(MessageRow row, Optional<PartialMeta> meta) {
+        if (meta.isEmpty() && !cached.isCacheable()) { // probably expunged or damaged
+            writeBatch();
+            describeAndWrite(row);
+            return;
+        }
         var message = new FetchedMessage(row, meta, reads, view);
         if (contentAttributes.isEmpty()) {
             write(message);
@@ -194,6 +200,12 @@ final class FetchResponses {
                 write(message);
             }
         }
+    }
+
+    private void describeAndWrite(MessageRow row) {
+        BiConsumer<EmailId, PartialMeta> found =
+                (_, meta) -> write(new FetchedMessage(row, Optional.of(meta), reads, view));
+        skipDamaged(() -> mailbox.describe(List.of(row.email()), needs, found));
     }
 
     /** The octets that the attributes read, without duplicates. */
@@ -251,14 +263,7 @@ final class FetchResponses {
         if (message.meta().isPresent()) {
             cached.cache(message);
         } else if (!cached.load(row.email())) { // evicted since areCached was called
-            skipDamaged(() ->
-                    mailbox.describe(
-                            List.of(row.email()),
-                            needs,
-                            (_, meta) ->
-                                    write(
-                                            new FetchedMessage(
-                                                    row, Optional.of(meta), reads, view))));
+            describeAndWrite(row);
             return;
         }
         if (showsFlags || newlySeen.contains(row.uid())) {
