@@ -24,10 +24,10 @@ import java.util.Optional;
  * @param prefix before all names; empty for one's own account
  */
 record AccountView(AccountUse use, String prefix) {
-    /** The length of stored mailbox ids, at most. */
+    /** The low bits of a mailbox id that users see as they are stored. */
     private static final int MAILBOX_BITS = 32;
 
-    /** The length of stored email ids, at most: more than any account needs. */
+    /** The same for an email id. */
     private static final int EMAIL_BITS = 36;
 
     /** The length of the ids that users see: OBJECTID writes up to 18 digits. */
@@ -60,6 +60,9 @@ record AccountView(AccountUse use, String prefix) {
     /**
      * Accounts number their mailboxes and contents independently. Users see ids that differ: those
      * of others begin with bits that stand for the account. RFC 8474 §4, §5.1
+     *
+     * <p>After a restore or a forced promotion, stored ids reach into these bits. So the mark flips
+     * them, and a shown id does not tell its account.
      */
     private long mark(int idBits) {
         if (isOwn()) {
@@ -70,11 +73,7 @@ record AccountView(AccountUse use, String prefix) {
     }
 
     MailboxId toShown(MailboxId stored) {
-        return new MailboxId(stored.value() | mark(MAILBOX_BITS));
-    }
-
-    boolean contains(MailboxId shown) {
-        return shown.value() >> MAILBOX_BITS == mark(MAILBOX_BITS) >> MAILBOX_BITS;
+        return new MailboxId(stored.value() ^ mark(MAILBOX_BITS));
     }
 
     MailboxId toStored(MailboxId shown) {
@@ -82,7 +81,7 @@ record AccountView(AccountUse use, String prefix) {
     }
 
     EmailId toShown(EmailId stored) {
-        return new EmailId(stored.value() | mark(EMAIL_BITS));
+        return new EmailId(stored.value() ^ mark(EMAIL_BITS));
     }
 
     EmailId toStored(EmailId shown) {
@@ -110,7 +109,7 @@ record AccountView(AccountUse use, String prefix) {
         if (!(criteria instanceof SearchCriteria.HasEmail(var email))) {
             return criteria;
         }
-        return email.value() >> EMAIL_BITS == mark(EMAIL_BITS) >> EMAIL_BITS
+        return email.value() != mark(EMAIL_BITS)
                 ? new SearchCriteria.HasEmail(toStored(email))
                 : new SearchCriteria.InUids(UidSet.EMPTY);
     }

@@ -56,6 +56,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -170,13 +171,13 @@ final class GrpcAccount implements Account {
     }
 
     @Override
-    public List<SearchedMailbox> search(List<MailboxId> mailboxes, SearchCriteria criteria) {
+    public List<SearchedMailbox> search(
+            SequencedMap<MailboxId, MailboxName> mailboxes, SearchCriteria criteria) {
         SearchMailboxesRequest request =
                 SearchMailboxesRequest.newBuilder()
                         .setAccountId(account.id())
                         .addAllMailboxIds(
-                                mailboxes.stream()
-                                        .filter(view::contains)
+                                mailboxes.keySet().stream()
                                         .map(it -> view.toStored(it).value())
                                         .toList())
                         .setCriteria(CriteriaCodec.encode(view.toStored(criteria)))
@@ -194,11 +195,6 @@ final class GrpcAccount implements Account {
                         response.getMailboxesList()
                                 .forEach(it -> searched.add(view.show(SearchCodec.decode(it)))));
         return searched;
-    }
-
-    /** Whether the mailbox with this id, as the user sees it, is in this account. */
-    boolean has(MailboxId mailbox) {
-        return view.contains(mailbox);
     }
 
     @Override

@@ -29,16 +29,18 @@ import io.culver.model.SearchedMailbox;
 import io.culver.model.SpecialUse;
 import io.culver.model.login.Identity;
 import io.culver.model.login.SessionEndReason;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /**
  * A user's own account, together with the mailboxes that others share with them. Names decide which
@@ -199,14 +201,21 @@ final class JoinedAccount implements Account {
     }
 
     @Override
-    public List<SearchedMailbox> search(List<MailboxId> mailboxes, SearchCriteria criteria) {
-        if (mailboxes.stream().allMatch(own::has)) {
-            return own.search(mailboxes, criteria);
-        }
-        return Stream.concat(Stream.of(own), owners.stream().map(others))
-                .filter(account -> mailboxes.stream().anyMatch(account::has))
-                .flatMap(account -> account.search(mailboxes, criteria).stream())
-                .toList();
+    public List<SearchedMailbox> search(
+            SequencedMap<MailboxId, MailboxName> mailboxes, SearchCriteria criteria) {
+        Map<Optional<AccountView>, SequencedMap<MailboxId, MailboxName>> byOwner =
+                new LinkedHashMap<>();
+        mailboxes.forEach((id, name) ->
+                byOwner.computeIfAbsent(listedOwnerOf(name), _ -> new LinkedHashMap<>())
+                        .put(id, name));
+        List<SearchedMailbox> searched = new ArrayList<>();
+        byOwner.forEach((owner, some) ->
+                searched.addAll(owner.map(others).orElse(own).search(some, criteria)));
+        return searched;
+    }
+
+    private Optional<AccountView> listedOwnerOf(MailboxName name) {
+        return owners.stream().filter(it -> it.contains(name)).findFirst();
     }
 
     @Override

@@ -24,6 +24,7 @@ import io.culver.model.login.SessionEndReason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -79,9 +80,10 @@ public interface Account {
 
     /**
      * Searches several mailboxes in one state of the account. Mailboxes that no longer exist are
-     * skipped. Otherwise as {@link OpenMailbox#search}.
+     * skipped. Otherwise as {@link OpenMailbox#search}. Their names only tell their accounts.
      */
-    List<SearchedMailbox> search(List<MailboxId> mailboxes, SearchCriteria criteria);
+    List<SearchedMailbox> search(
+            SequencedMap<MailboxId, MailboxName> mailboxes, SearchCriteria criteria);
 
     /** The name of the quota root that a mailbox belongs to. RFC 9208 §3.1 */
     String quotaRoot(MailboxName mailbox);

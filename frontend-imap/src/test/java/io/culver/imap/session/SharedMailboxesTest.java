@@ -1,5 +1,6 @@
 package io.culver.imap.session;
 
+import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,15 +9,18 @@ import io.culver.imap.host.CulverHost;
 import io.culver.model.SpecialUse;
 import io.culver.proto.mailbox.v1.ChangesGrpc;
 import io.culver.proto.mailbox.v1.MailboxesGrpc;
+import io.culver.proto.mailbox.v1.MessagesGrpc;
 import io.culver.testkit.imap.ImapClient;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -445,5 +449,50 @@ class SharedMailboxesTest {
     private static long calls() {
         return host.answered(MailboxesGrpc.getListMethod())
                 + host.answered(MailboxesGrpc.getOwnersMethod());
+    }
+
+    /** Such ids follow the clock, and overlap the bits that stand for most accounts. */
+    @RepeatedTest(5)
+    void readsAndSearchesWithTheLargeIdsOfANewLife() {
+        host.node().service().mail().lives().resync(host.idOf(ownerLogin));
+        owner.command("CREATE Later").orThrow();
+        owner.append("Later", MAIL).orThrow();
+        share("Later", "lr");
+        guest.command("EXAMINE " + shared + "/Later\"").orThrow();
+
+        String fetched = lines(guest, "FETCH 1 (ENVELOPE EMAILID)").getFirst();
+        String id = fetched.replaceAll(".*EMAILID \\((\\w+)\\).*", "$1");
+        assertEquals(List.of("* SEARCH 1"), lines(guest, "SEARCH EMAILID " + id));
+        assertEquals(1, lines(guest, "ESEARCH IN (mailboxes " + shared + "/Later\") ALL").size());
+        assertEquals(1, lines(owner, "ESEARCH IN (mailboxes Later) ALL").size());
+        guest.command("COPY 1 INBOX").orThrow();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "BODY.PEEK[HEADER]",
+                "BODY.PEEK[1]",
+                "BINARY.PEEK[1]",
+                "BINARY.SIZE[1]",
+                "BODY.PEEK[HEADER.FIELDS (To)]",
+                "ENVELOPE"
+            })
+    void skipsAMessageThatIsExpungedBeforeItsMetadataIsRead(String item) {
+        share("INBOX", "lr");
+        guest.command("EXAMINE " + shared + "/INBOX\"").orThrow();
+        owner.command("SELECT INBOX").orThrow();
+        owner.command("STORE 1 +FLAGS.SILENT (\\Deleted)").orThrow();
+        var held = new CountDownLatch(1);
+        host.node().hold(MessagesGrpc.getDescribeMethod(), held);
+        long fetched = host.answered(MessagesGrpc.getFetchMethod());
+
+        guest.sendLine("slow FETCH 1 " + item);
+        eventually(() -> host.answered(MessagesGrpc.getFetchMethod()) > fetched);
+        owner.command("EXPUNGE").orThrow();
+        held.countDown();
+
+        String status = guest.readTo("slow", _ -> {}).text();
+        assertTrue(status.contains("[EXPUNGEISSUED]"), status);
     }
 }

@@ -28,7 +28,9 @@ import io.culver.model.Right;
 import io.culver.model.SearchCriteria;
 import io.culver.model.SearchResult;
 import io.culver.model.SearchedMailbox;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -186,7 +188,9 @@ final class Esearch implements Command.Authenticated<Esearch.Request> {
     /** Searches the mailbox again. If it has been deleted since, returns the earlier result. */
     private static SearchResult searchAgain(
             SearchedMailbox mailbox, SearchCriteria criteria, Account account) {
-        return account.search(List.of(mailbox.id()), criteria).stream()
+        return account
+                .search(new LinkedHashMap<>(Map.of(mailbox.id(), mailbox.name())), criteria)
+                .stream()
                 .findFirst()
                 .orElse(mailbox)
                 .result();

@@ -9,10 +9,13 @@ import io.culver.model.ListedMailbox;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.MailboxId;
+import io.culver.model.MailboxName;
 import io.culver.model.Progress;
 import io.culver.model.SearchCriteria;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.SequencedMap;
 
 /**
  * The mailboxes that one ESEARCH searches: in one call if possible, else one after the other.
@@ -29,7 +32,8 @@ record SearchScope(List<ListedMailbox> mailboxes, State.LoggedIn state) {
     }
 
     private List<MailboxMatches> searchTogether(SearchCriteria criteria) {
-        List<MailboxId> ids = mailboxes.stream().flatMap(it -> it.id().stream()).toList();
+        SequencedMap<MailboxId, MailboxName> ids = new LinkedHashMap<>();
+        mailboxes.forEach(it -> it.id().ifPresent(id -> ids.put(id, it.name())));
         return state.session().search(() -> state.account().search(ids, criteria)).stream()
                 .map(it -> MailboxMatches.of(it, criteria, state))
                 .toList();
