@@ -80,6 +80,9 @@ enum Verdict {
         if (there.isErased() && (here.name == Name.NONE || here.log == Log.NONE)) {
             return SKIP;
         }
+        if (there.isErased() && there.differs() && here.name == Name.DELETED) {
+            return SKIP; // deleted at both sites, and the primary has nothing to replace it with
+        }
         return switch (there.relation) {
             case CONTINUES -> here.name == Name.NONE ? COPY : CONTINUE;
             case FORKED -> LEAVE_OUT_FORKED;

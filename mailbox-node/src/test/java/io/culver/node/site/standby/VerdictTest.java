@@ -34,6 +34,7 @@ class VerdictTest {
             reinit, forked, erased  | LIVE    | OPEN   | DISCARDED | false | DELETED  | FORKED    | false | ERASE
             a log without a name    | NONE    | OPEN   | NONE      | false | DELETED  | CONTINUES | false | SKIP
             erased at both          | DELETED | NONE   | NONE      | false | DELETED  | CONTINUES | false | SKIP
+            deleted, forked, erased | DELETED | CLOSED | NONE      | false | DELETED  | FORKED    | false | SKIP
             it has no name yet      | NONE    | NONE   | NONE      | false | ARRIVING | CONTINUES | false | SKIP
             being unpacked          | LIVE    | OPEN   | NONE      | false | ARRIVING | FORKED    | false | LEAVE_OUT_REPLACED
             restored there          | LIVE    | OPEN   | NONE      | false | OPEN     | FORKED    | true  | LEAVE_OUT_FORKED
