@@ -127,6 +127,10 @@ public record SiteStatus(
     void print(Output out) {
         out.line("role: %s", TextForms.format(role));
         out.line("term: %d", term);
+        if (role.isFenced()) {
+            out.line(
+                    "another site has taken over: what follows may be outdated, so run this command at the primary");
+        }
         promoted.ifPresent(it -> out.line("promoted at %s%s", seconds(it.time), it.outcome()));
         primary.ifPresent(it -> out.line("primary: %s", it));
         if (primary.isEmpty()) {
