@@ -202,8 +202,12 @@ final class SimulatedSite implements AutoCloseable {
     }
 
     SiteRescue.Sums rescue(Consumer<String> commands) {
+        return rescue(Optional.empty(), commands);
+    }
+
+    SiteRescue.Sums rescue(Optional<String> from, Consumer<String> commands) {
         var sites = new FormerSites(node);
-        FormerPrimary old = sites.open(Optional.empty(), Optional.empty());
+        FormerPrimary old = sites.open(from, Optional.empty());
         SiteRescue.Sums sums =
                 new SiteRescue(node, old, false, commands, _ -> {})
                         .run(this::walk, Optional.empty());

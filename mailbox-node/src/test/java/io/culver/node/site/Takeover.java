@@ -64,12 +64,18 @@ abstract class Takeover {
 
     /** A third site takes over, and the second one is gone for good. */
     void takeOverAgain() {
+        takeOverFromSecond().close();
+    }
+
+    /** A third site takes over. Returns the second one. */
+    SimulatedSite takeOverFromSecond() {
         var third = new SimulatedSite(clock, 3);
         third.follow(next, next.asPrimary.add("third"));
         force(third);
         third.addresses.putAll(next.addresses);
-        next.close();
+        SimulatedSite second = next;
         next = third;
+        return second;
     }
 
     long rescue() {

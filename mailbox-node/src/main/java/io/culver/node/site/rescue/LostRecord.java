@@ -70,7 +70,7 @@ final class LostRecord {
             periods(there.get());
             names(there.get().entry());
         }
-        Set<String> changedHere = all.isEmpty() ? Set.of() : rescue.changedHere(account);
+        Set<String> changedHere = all.isEmpty() ? Set.of() : rescue.prevailingHere(account);
         return all.stream()
                 .filter(it -> Collections.disjoint(it.parts, changedHere))
                 .map(Difference::change)
@@ -178,19 +178,32 @@ final class LostRecord {
                     LaterChanges.name(alias));
         }
         for (LoginName alias : aliasesOnlyOf(there, own.entry())) {
-            add(
-                    LostKind.NAMES,
-                    LostChange.command("account alias", login, alias).last(),
-                    LaterChanges.name(alias));
+            add(LostKind.NAMES, taking(alias, "account alias"), LaterChanges.name(alias));
         }
         if (!there.login().equals(login)) {
             String command =
                     there.aliases().contains(login) ? "account rename --keep" : "account rename";
-            add(
-                    LostKind.NAMES,
-                    LostChange.command(command, login, there.login()).last(),
-                    LaterChanges.LOGIN);
+            add(LostKind.NAMES, taking(there.login(), command), LaterChanges.LOGIN);
         }
+    }
+
+    /** No other line sets a name free that its account has got here. */
+    private LostChange taking(LoginName name, String command) {
+        LostChange change = LostChange.command(command, login, name).last();
+        List<String> naming =
+                List.of(LaterChanges.ADDED, LaterChanges.LOGIN, LaterChanges.name(name));
+        boolean isTaken =
+                rescue.node()
+                        .core()
+                        .accounts()
+                        .directory()
+                        .find(name)
+                        .map(DirectoryEntry::account)
+                        .filter(it ->
+                                !it.equals(account)
+                                        && !Collections.disjoint(naming, rescue.changedHere(it)))
+                        .isPresent();
+        return isTaken ? change.doubted("another account has this name here") : change;
     }
 
     private static List<LoginName> aliasesOnlyOf(DirectoryEntry one, DirectoryEntry other) {

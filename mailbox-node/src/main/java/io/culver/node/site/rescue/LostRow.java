@@ -56,7 +56,10 @@ record LostRow(
             return List.of();
         }
         LostKind kind = found.row().isPresent() ? LostKind.CHANGED_ROW : LostKind.REMOVED_ROW;
-        var row = new LostRow(rescue, key, own, found.row(), rescue.changedHere(key.id()));
+        // A removal at any site stays.
+        Set<String> changed =
+                own.isEmpty() ? rescue.changedHere(key.id()) : rescue.prevailingHere(key.id());
+        var row = new LostRow(rescue, key, own, found.row(), changed);
         return row.all().stream().map(it -> it.about(kind)).toList();
     }
 

@@ -4,13 +4,17 @@ import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.model.AccountId;
 import io.culver.model.GroupName;
+import io.culver.node.api.RecordJson;
 import io.culver.node.site.link.LinkFailure;
 import io.culver.node.site.link.Primary;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.Survey;
 import io.culver.node.site.standby.StandbyNode;
+import io.culver.node.site.store.LaterChanges;
 import io.culver.node.site.store.SiteStore;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +45,30 @@ record Rescue(RescueParts parts, Primary former, int term, boolean isPreview) {
     /** To be read after the values that it explains, as a note follows its change. */
     Set<String> changedHere(AccountId id) {
         return here().later().since(term, id);
+    }
+
+    /**
+     * Those of {@link #changedHere} that prevail over the former primary's. What came from a site
+     * that was lost before that one does not, if that one has noted a change of its own.
+     */
+    Set<String> prevailingHere(AccountId id) {
+        Set<String> parts = new HashSet<>(changedHere(id));
+        here().later()
+                .byRescuesBefore(term, id)
+                .forEach((note, earlier) -> {
+                    if (isNotedThere(note, earlier)) {
+                        parts.remove(note.name());
+                    }
+                });
+        return parts;
+    }
+
+    private boolean isNotedThere(RecordKey note, int since) {
+        return survey(List.of(note))
+                .flatMap(List::stream)
+                .flatMap(it -> it.row().stream())
+                .map(it -> new String(it.shared(), StandardCharsets.UTF_8))
+                .anyMatch(it -> RecordJson.readResult(LaterChanges.Note.class, it).term() >= since);
     }
 
     /** Calls as the stream is read. A short answer must not pass for the absence of the rest. */

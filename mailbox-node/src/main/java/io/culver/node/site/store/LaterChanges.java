@@ -16,6 +16,7 @@ import io.culver.node.api.Table;
 import io.culver.node.site.link.FormerPrimary;
 import io.culver.node.site.link.Invitation;
 import io.culver.node.site.link.RecordKey;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,8 +47,14 @@ public final class LaterChanges {
 
     private static final AccountId BEGINNINGS = SharingRecords.derived("notes", "begun");
 
-    /** The latest term in which a part was changed. Its field is stored. */
-    public record Note(int term) {}
+    private static final ScopedValue<Integer> RESCUE = ScopedValue.newInstance();
+
+    /**
+     * The latest change of a part. Its fields are stored.
+     *
+     * @param rescue if a rescue has made it, the {@link FormerPrimary#term} of that
+     */
+    public record Note(int term, Optional<Integer> rescue) {}
 
     private final SiteStore here;
 
@@ -84,6 +91,29 @@ public final class LaterChanges {
                 .collect(Collectors.toSet());
     }
 
+    /** Notes what this thread changes meanwhile as the work of a rescue. */
+    public static void duringRescue(int term, Runnable change) {
+        ScopedValue.where(RESCUE, term).run(change);
+    }
+
+    /**
+     * The keys of the notes that rescues of sites lost before this term have written, with the
+     * terms of those.
+     */
+    public Map<RecordKey, Integer> byRescuesBefore(int term, AccountId id) {
+        Map<RecordKey, Integer> found = new HashMap<>();
+        for (Map.Entry<String, Note> it : notes(id).stream().toList()) {
+            var key =
+                    new RecordKey(
+                            RecordKey.Kind.REGISTRY, SiteSections.LATER.of(id).text(), it.getKey());
+            it.getValue()
+                    .rescue()
+                    .filter(rescue -> rescue < term)
+                    .ifPresent(rescue -> found.put(key, rescue));
+        }
+        return found;
+    }
+
     /** Also answers for an account that is erased. */
     public boolean wasDeletedSince(int term, AccountId account) {
         return !since(term, tombstone(account)).isEmpty();
@@ -108,7 +138,7 @@ public final class LaterChanges {
                         here.plainAccounts().registry(),
                         SiteSections.LATER.of(BEGINNINGS),
                         Note.class);
-        var _ = table.add(Integer.toString(term), new Note(term));
+        var _ = table.add(Integer.toString(term), new Note(term, Optional.empty()));
     }
 
     /** False if version 0.4 has made that promotion, or the rescue has not been due ever since. */
@@ -128,7 +158,9 @@ public final class LaterChanges {
     /** Does nothing unless a rescue is due. */
     public void note(AccountId id, String part) {
         if (areNoted()) {
-            var note = Optional.of(new Note(here.site().known().term()));
+            Optional<Integer> rescue =
+                    RESCUE.isBound() ? Optional.of(RESCUE.get()) : Optional.empty();
+            var note = Optional.of(new Note(here.site().known().term(), rescue));
             var _ = notes(id).update(part, _ -> note);
         }
     }
