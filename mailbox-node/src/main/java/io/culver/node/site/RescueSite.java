@@ -73,6 +73,7 @@ public record RescueSite(
      * @param outcomes the first 200, in the result
      * @param file the commands that repeat the other lost changes, if there are any
      * @param due the ids of the former primaries whose rescue is still due
+     * @param resumed whether an interrupted run has done a part, which counts and outcomes lack
      */
     public record Progress(
             boolean done,
@@ -80,9 +81,10 @@ public record RescueSite(
             long failed,
             List<Rescued> outcomes,
             Optional<StoredFile> file,
-            List<String> due) {
+            List<String> due,
+            boolean resumed) {
         static Progress after(long messages) {
-            return new Progress(false, messages, 0, List.of(), Optional.empty(), List.of());
+            return new Progress(false, messages, 0, List.of(), Optional.empty(), List.of(), false);
         }
     }
 
@@ -129,7 +131,14 @@ public record RescueSite(
                 sites.close(old);
             }
             List<String> due = node.here().formers().due().stream().map(FormerPrimary::id).toList();
-            return new Progress(true, sums.messages(), sums.failed(), sums.outcomes(), file, due);
+            return new Progress(
+                    true,
+                    sums.messages(),
+                    sums.failed(),
+                    sums.outcomes(),
+                    file,
+                    due,
+                    sums.isResumed());
         }
     }
 
@@ -166,6 +175,10 @@ public record RescueSite(
             out.save(result.file().get(), commands.get());
         } else {
             out.notes(result.file().get());
+        }
+        if (result.resumed()) {
+            out.line(
+                    "this run has continued an interrupted one, whose messages and revocations only the logs of the mailbox nodes name");
         }
         out.line("%d messages %s", result.messages(), preview ? "would be rescued" : "rescued");
         if (!preview && !result.due().isEmpty()) {

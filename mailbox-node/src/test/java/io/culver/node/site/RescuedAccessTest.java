@@ -36,6 +36,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who reads rescued mail, and which revocations are repeated. */
 class RescuedAccessTest extends Takeover {
@@ -242,6 +243,61 @@ class RescuedAccessTest extends Takeover {
         assertEquals(
                 List.of(hash(old, ADA), later, later),
                 List.of(hash(next, ADA), hash(next, BOB), hash(next, CY)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theLatestPasswordPrevailsInAnyOrderOfRescues(boolean isOldestFirst) {
+        takeOver();
+        old.core
+                .accounts()
+                .accounts()
+                .setPassword(new LoginName("ada"), Secret.of("first password"));
+        old.core.accounts().accounts().setPassword(BOBS, Secret.of("first password"));
+        try (SimulatedSite second = takeOverFromSecond()) {
+            second.core.accounts().accounts().setPassword(BOBS, Secret.of("second password"));
+
+            next.addresses.put("first:1", old);
+            next.addresses.put("second:1", second);
+            List<String> sites = List.of("first:1", "second:1");
+            for (String it : isOldestFirst ? sites : sites.reversed()) {
+                assertEquals(0, next.rescue(Optional.of(it), commands::add).failed());
+            }
+
+            assertEquals(List.of(), next.here.formers().due());
+            assertEquals(
+                    List.of(hash(old, ADA), hash(second, BOB)),
+                    List.of(hash(next, ADA), hash(next, BOB)));
+        }
+    }
+
+    @Test
+    void aResumedRescueSaysSoAndNamesTheMailThatWasPutAside() {
+        takeOver();
+        old.file(ADA, ARCHIVE, "private");
+        next.share(ADA, ARCHIVE, "bob", "lr");
+        rescueUntil("markRescued", 0);
+
+        SiteRescue.Sums sums = next.rescue(commands::add);
+
+        assertTrue(sums.isResumed());
+        assertEquals(0, sums.messages());
+        assertEquals(
+                List.of("# ada: mail that would have had new readers came to Rescued"), commands);
+    }
+
+    @Test
+    void leavesANameThatBothSitesHaveGivenToTheOperator() {
+        takeOver();
+        old.add(CY, "cy");
+        next.add(new AccountId(new UUID(4, 4)), "cy");
+
+        assertEquals(0, rescue());
+
+        assertEquals(
+                List.of(
+                        "# another account has this name here: culver account rename rescued-00000000-cy cy"),
+                commands);
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.culver.node.site.rescue;
 
 import io.culver.mailbox.domain.RescueMark;
+import io.culver.model.MailboxId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How far an account is rescued: the value of its {@link RescueMark}. Its fields are stored.
@@ -11,9 +13,11 @@ import java.util.List;
  * @param last the last message that was handled
  * @param unreadable the messages up to there that the former primary could not send
  * @param renewed whether the rescue has given the account a new UIDVALIDITY
+ * @param aside the ids of the mailboxes here that have got mail which was kept from other readers
  */
-public record Mark(int revoked, Place last, List<Place> unreadable, boolean renewed) {
-    static final Mark NONE = new Mark(0, new Place(0, 0), List.of(), false);
+public record Mark(
+        int revoked, Place last, List<Place> unreadable, boolean renewed, List<Long> aside) {
+    static final Mark NONE = new Mark(0, new Place(0, 0), List.of(), false, List.of());
 
     /** A message's mailbox id and UID at the former primary. */
     public record Place(long mailbox, long uid) {
@@ -32,14 +36,20 @@ public record Mark(int revoked, Place last, List<Place> unreadable, boolean rene
         if (isUnreadable) {
             others.add(message);
         }
-        return new Mark(revoked, message.isAfter(last) ? message : last, others, renewed);
+        return new Mark(revoked, message.isAfter(last) ? message : last, others, renewed, aside);
     }
 
     Mark afterRevoking(int count) {
-        return new Mark(revoked + count, last, unreadable, renewed);
+        return new Mark(revoked + count, last, unreadable, renewed, aside);
     }
 
     Mark afterRenewal() {
-        return new Mark(revoked, last, unreadable, true);
+        return new Mark(revoked, last, unreadable, true, aside);
+    }
+
+    Mark withMailAside(MailboxId target) {
+        List<Long> all =
+                Stream.concat(aside.stream(), Stream.of(target.value())).distinct().toList();
+        return new Mark(revoked, last, unreadable, renewed, all);
     }
 }

@@ -205,8 +205,10 @@ public final class RangeRescue {
             return;
         }
         if (order.stage == Stage.COMMANDS) {
-            account.withFork(fork ->
-                    LostSettings.of(rescue, login.get(), fork).forEach(findings::leaveToOperator));
+            account.withFork(fork -> {
+                LostSettings.of(rescue, login.get(), fork).forEach(findings::leaveToOperator);
+                account.mailAside(fork).forEach(findings::leaveToOperator);
+            });
             return;
         }
         try {
@@ -224,7 +226,9 @@ public final class RangeRescue {
             LostChange change =
                     order.certain ? found : found.doubted("either site may have changed this");
             if (order.stage == Stage.REVOCATIONS && change.revocation().isPresent()) {
-                change.revocation().filter(_ -> !order.preview).ifPresent(Runnable::run);
+                change.revocation()
+                        .filter(_ -> !order.preview)
+                        .ifPresent(it -> LaterChanges.duringRescue(order.term, it));
                 findings.remarks.add(
                         "revocation: " + change.text().replace(findings.name + ": ", ""));
             } else if (order.stage == Stage.REVOCATIONS && found.revocation().isPresent()) {

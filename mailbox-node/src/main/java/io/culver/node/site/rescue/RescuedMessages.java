@@ -150,7 +150,7 @@ final class RescuedMessages {
                         .flatMap(it -> it.origin().stream())
                         .toList();
         log.commit(
-                next,
+                counterpart.isPresent() ? next : next.withMailAside(target.id()),
                 commit -> {
                     MailboxState now = commit.state().requireMailbox(target.id());
                     MarkedLog.requireUnchanged(now.acl().equals(target.acl()));

@@ -33,8 +33,9 @@ public final class SiteRescue {
      * What a rescue has done.
      *
      * @param failed zero if all is rescued
+     * @param isResumed whether an interrupted run has done a part, which these sums lack
      */
-    public record Sums(long messages, long failed, List<Rescued> outcomes) {}
+    public record Sums(long messages, long failed, List<Rescued> outcomes, boolean isResumed) {}
 
     /**
      * The first slice that is not done. Its fields are stored.
@@ -42,7 +43,7 @@ public final class SiteRescue {
      * @param rescue names the former primary and this site's promotion: another one may have lost
      *     what was done
      */
-    public record Position(String rescue, Stage stage, int slice, long messages) {}
+    public record Position(String rescue, Stage stage, int slice) {}
 
     private static final String ROW = "rescue";
 
@@ -84,12 +85,10 @@ public final class SiteRescue {
             commands.accept(
                     "# The former primary runs 0.4, which does not report who was added to a group.");
         }
-        Position from =
-                positions()
-                        .findIfSound(ROW)
-                        .filter(it -> it.rescue.equals(id) && !isPreview)
-                        .orElse(new Position(id, Stage.REVOCATIONS, 0, 0));
-        messages = from.messages;
+        Optional<Position> interrupted =
+                positions().findIfSound(ROW).filter(it -> it.rescue.equals(id) && !isPreview);
+        Position from = interrupted.orElse(new Position(id, Stage.REVOCATIONS, 0));
+        store(from);
         for (Stage stage : EnumSet.range(from.stage, Stage.COMMANDS)) {
             Function<SliceRange, RangeRescue.Order> order =
                     range ->
@@ -113,7 +112,15 @@ public final class SiteRescue {
         return new Sums(
                 messages,
                 failed,
-                outcomes.take().stream().map(RangeRescue.Outcome::rescued).toList());
+                outcomes.take().stream().map(RangeRescue.Outcome::rescued).toList(),
+                interrupted.isPresent());
+    }
+
+    private void store(Position next) {
+        if (!isPreview) {
+            var _ = positions().deleteIfDamaged(ROW);
+            var _ = positions().update(ROW, _ -> Optional.of(next));
+        }
     }
 
     /**
@@ -163,10 +170,8 @@ public final class SiteRescue {
 
         @Override
         public void ended(SliceRange range) {
-            if (!isPreview && failed == 0 && stage != Stage.COMMANDS) {
-                var _ = positions().deleteIfDamaged(ROW);
-                var next = Optional.of(new Position(id, stage, range.end(), messages));
-                var _ = positions().update(ROW, _ -> next);
+            if (failed == 0 && stage != Stage.COMMANDS) {
+                store(new Position(id, stage, range.end()));
             }
         }
     }
