@@ -44,7 +44,7 @@ public final class SitesProgram {
                             return started.getFirst();
                         });
         List<String> wanted = new ArrayList<>(List.of(arguments).subList(2, arguments.length));
-        Map<String, Callable<String>> cases = cases(sites, wanted.remove("--small") ? 25 : 500);
+        Map<String, Callable<String>> cases = cases(sites, wanted.remove("--small") ? 100 : 500);
         if (wanted.isEmpty()) {
             wanted.addAll(cases.keySet());
         }
