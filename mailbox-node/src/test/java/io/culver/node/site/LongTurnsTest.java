@@ -2,8 +2,11 @@ package io.culver.node.site;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.culver.mailbox.domain.MailboxState;
+import io.culver.mailbox.domain.Request;
 import io.culver.model.AccountId;
 import io.culver.model.EmailId;
+import io.culver.model.MailboxName;
 import io.culver.node.site.link.RecordKey;
 import io.culver.node.site.link.SiteLimits;
 import io.culver.node.site.store.LeftOut;
@@ -149,6 +152,40 @@ class LongTurnsTest extends FollowedPrimary {
                 };
         passUntilNothingIsLeftOut();
         assertEquals(List.of(List.of(new EmailId(3))), resumed);
+        all.forEach(this::assertSame);
+    }
+
+    @Test
+    void aSlowStoreLeavesOutOnlyALargeAccount() {
+        List<AccountId> all = pair(20);
+        while (primary.state(ADA).messageCount() <= SiteLimits.SMALL_ACCOUNT) {
+            MailboxState inbox = primary.state(ADA).requireMailbox(MailboxName.INBOX);
+            primary.execute(
+                    ADA,
+                    new Request.CopyMessages(inbox.id(), inbox.messages().uids(), inbox.name()));
+        }
+        standby.pass();
+        all.forEach(it -> primary.deliver(it, "small"));
+        var hanging = new Semaphore(0);
+        var released = new CompletableFuture<Boolean>();
+        standby.onStore =
+                (name, _, call) -> {
+                    if (name.equals("AccountLog.append")) {
+                        hanging.release();
+                        released.join();
+                    }
+                    return call.get();
+                };
+
+        var pass = CompletableFuture.runAsync(standby::pass, Thread::startVirtualThread);
+        hanging.acquireUninterruptibly(all.size());
+        advance(SiteLimits.TURN.plusSeconds(1));
+        Eventually.eventually(() -> standby.here.rows().leftOut(RecordKey.of(ADA)).isPresent());
+        released.complete(true);
+        pass.join();
+
+        assertEquals(List.of(RecordKey.of(ADA)), leftOut().stream().map(LeftOut::key).toList());
+        passUntilNothingIsLeftOut();
         all.forEach(this::assertSame);
     }
 }

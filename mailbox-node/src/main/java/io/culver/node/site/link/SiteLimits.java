@@ -52,6 +52,9 @@ public final class SiteLimits {
     /** After this time, a pass leaves an account out, and no longer waits for its turn. */
     public static final Duration TURN = Duration.ofSeconds(3);
 
+    /** Messages up to which an account's size is not what makes its turn long. */
+    public static final int SMALL_ACCOUNT = 10_000;
+
     /**
      * Turns that continue on a node after their passes. Further ones stop after their next message.
      */

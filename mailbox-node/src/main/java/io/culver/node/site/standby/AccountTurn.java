@@ -38,7 +38,8 @@ import org.roaringbitmap.longlong.Roaring64Bitmap;
  * What one pass does for one account: it reads both sites, and carries out the {@link Verdict}. It
  * ends with the account complete, or {@link LeftOut}.
  *
- * <p>For one thread. Another one may call {@link #tryToDetach} and {@link #stopSoon}.
+ * <p>For one thread. Another one may call {@link #isSmall}, {@link #tryToDetach} and {@link
+ * #stopSoon}.
  */
 final class AccountTurn implements LogCopy.Watcher {
     private static final String REINIT = ": see 'culver site reinit'";
@@ -55,23 +56,13 @@ final class AccountTurn implements LogCopy.Watcher {
     private volatile Optional<Instant> complete;
     private volatile Optional<LoginName> name;
     private volatile long copied;
+    private volatile boolean isSmall;
     private volatile Instant deadline = Instant.MAX;
     private Optional<Own> prepared = Optional.empty();
     private Optional<ModSeq> reached = Optional.empty();
     private boolean isErased;
     private boolean isDetached;
     private boolean hasEnded;
-
-    /** Ends a turn early. */
-    private static final class Stop extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-        private final LeftOut.Cause kind;
-
-        Stop(LeftOut.Cause kind, String reason) {
-            super(reason, null, false, false);
-            this.kind = kind;
-        }
-    }
 
     /**
      * @param begun as {@link Assignment#begun}
@@ -459,6 +450,16 @@ final class AccountTurn implements LogCopy.Watcher {
         }
         missing.add(email.value());
         row.store(leftOut(LeftOut.Cause.FAILED, lacks()));
+    }
+
+    @Override
+    public void continuesFrom(AccountState outline) {
+        isSmall = outline.messageCount() <= SiteLimits.SMALL_ACCOUNT;
+    }
+
+    /** False until the turn has read the account's size. */
+    boolean isSmall() {
+        return isSmall;
     }
 
     /** Sweeping believes the times of entries. */

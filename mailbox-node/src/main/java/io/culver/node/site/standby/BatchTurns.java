@@ -141,7 +141,7 @@ final class BatchTurns {
         return running.takeBriefly(turn, fetched);
     }
 
-    private static boolean needsNoOtherCall(Primary.Fetched fetched) {
+    static boolean needsNoOtherCall(Primary.Fetched fetched) {
         Primary.Account there = fetched.account();
         if (there.relation() != ShippedLog.Relation.CONTINUES) {
             return false;

@@ -44,6 +44,9 @@ public record LogCopy(
 
         default void beforeAppending(Entry entry) {}
 
+        /** Entries will follow this state. Not called for a first copy. */
+        default void continuesFrom(AccountState outline) {}
+
         /** More work follows. The first state has its contents up to this email id. */
         default void progress(long copied) {}
 
@@ -183,6 +186,9 @@ public record LogCopy(
             AccountOwner owner = copy.node.owners().owner(copy.account);
             follower = owner.follower();
             state = owner.cachedOutline();
+            if (!copy.isFirst) {
+                copy.watcher.continuesFrom(state);
+            }
         }
 
         ModSeq append(List<AccountPart.Content> brought) {

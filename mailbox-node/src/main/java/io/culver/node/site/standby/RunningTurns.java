@@ -71,8 +71,8 @@ final class RunningTurns {
     }
 
     /**
-     * Runs a turn, and waits {@link SiteLimits#TURN} for it. Then it is detached, or must stop
-     * soon.
+     * Runs a turn, and waits {@link SiteLimits#TURN} for it. Then a large one is detached, or must
+     * stop soon.
      */
     Assignment.Outcome takeBriefly(AccountTurn turn, Optional<Primary.Fetched> fetched) {
         Instant deadline = clock.instant().plus(SiteLimits.TURN);
@@ -92,6 +92,10 @@ final class RunningTurns {
                             }
                         });
         if (endsBefore(deadline, ended)) {
+            return outcome.get();
+        }
+        // The node or its store is slow, and leaving the account out would only add work.
+        if (turn.isSmall() && fetched.filter(BatchTurns::needsNoOtherCall).isPresent()) {
             return outcome.get();
         }
         if (tryToDetach(turn)) {
