@@ -85,15 +85,14 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
 
     /** Comments for the file of commands, which is whole also after an interruption. */
     List<LostChange> mailAside(Fork fork) {
-        return new MarkedLog(rescue, account, fork)
-                .mark().aside().stream()
-                        .flatMap(it -> fork.now().mailbox(new MailboxId(it)).stream())
-                        .map(it ->
-                                LostChange.comment(
-                                        findings.name,
-                                        "mail that would have had new readers came to "
-                                                + it.name()))
-                        .toList();
+        Mark mark = new MarkedLog(rescue, account, fork).mark();
+        return mark.aside().stream()
+                .flatMap(it -> fork.now().mailbox(new MailboxId(it)).stream())
+                .map(it ->
+                        LostChange.comment(
+                                findings.name,
+                                "mail that would have had new readers came to " + it.name()))
+                .toList();
     }
 
     private static Optional<Octets> consent(AccountState state) {
