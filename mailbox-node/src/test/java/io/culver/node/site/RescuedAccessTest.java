@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.SecondFactors;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.PasswordHash;
 import io.culver.accounts.store.Registry;
 import io.culver.accounts.store.SharingRecords;
@@ -101,6 +102,21 @@ class RescuedAccessTest extends Takeover {
                 List.of(
                         "# it opens mailboxes from which a former group has excluded the user: culver group remove '(unknown)' bob"),
                 commands);
+    }
+
+    @Test
+    void anAccountThatIsCopiedAfterTheMailCountsAsItsReader() {
+        var last = new AccountId(new UUID(0, DirectorySlice.COUNT - 1));
+        takeOver();
+        old.file(ADA, ARCHIVE, "private");
+        old.add(last, "cy");
+        old.groups().add(TEAM, new LoginName("cy"));
+        next.share(ADA, ARCHIVE, "$team", "lr");
+
+        assertEquals(1, rescue());
+
+        assertEquals(Set.of(TEAM), next.groups().recorded(last));
+        assertEquals(List.of("private"), in("Rescued"));
     }
 
     @Test

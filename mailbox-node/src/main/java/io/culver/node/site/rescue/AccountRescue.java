@@ -110,13 +110,24 @@ record AccountRescue(Rescue rescue, AccountId account, Survey.Found found, Findi
         if (found.record().isPresent()) {
             if (rescue.node().records().record(account).isPresent()) {
                 inTurn(() -> merge(Fork.find(rescue, account)));
-            } else if (there().standing() != Primary.Standing.DELETED && !wasErased()) {
+            } else if (isNew()) {
                 inTurn(new WholeCopy(rescue, account, found, findings)::run);
             }
         }
         if (!rescue.isPreview() && !there().isRescued()) {
             rescue.former().markRescued(account);
         }
+    }
+
+    /** Does nothing unless the account will be copied. */
+    void joinGroupsIfNew() {
+        if (!rescue.isPreview() && found.record().isPresent() && isForked() && isNew()) {
+            new WholeCopy(rescue, account, found, findings).joinGroups();
+        }
+    }
+
+    private boolean isNew() {
+        return there().standing() != Primary.Standing.DELETED && !wasErased();
     }
 
     private boolean wasErased() {

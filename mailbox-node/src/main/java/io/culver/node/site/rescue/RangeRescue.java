@@ -202,6 +202,9 @@ public final class RangeRescue {
                 .record(id)
                 .ifPresent(own -> take(new LostRecord(rescue, own).against(found), findings));
         if (login.isEmpty()) {
+            if (order.stage == Stage.REVOCATIONS) {
+                account.joinGroupsIfNew();
+            }
             return;
         }
         if (order.stage == Stage.COMMANDS) {

@@ -60,6 +60,15 @@ record WholeCopy(Rescue rescue, AccountId account, Survey.Found found, Findings 
         findings.isCopied = true;
     }
 
+    /**
+     * To be called before any mail comes, as the user is among the readers of these groups'
+     * mailboxes.
+     */
+    void joinGroups() {
+        DirectoryEntry entry = withFreeNames(found.record().orElseThrow().entry());
+        found.groups().ifPresent(it -> rescue.groups().replace(entry, it));
+    }
+
     private AccountState copyLog(Primary.Account there) {
         AccountOwners owners = rescue.node().owners();
         var copy =
