@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.accounts.AccountService;
 import io.culver.accounts.credential.SecondFactors;
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.DirectorySlice;
 import io.culver.accounts.store.PasswordHash;
@@ -117,6 +118,20 @@ class RescuedAccessTest extends Takeover {
 
         assertEquals(Set.of(TEAM), next.groups().recorded(last));
         assertEquals(List.of("private"), in("Rescued"));
+    }
+
+    @Test
+    void aUserWhoseGroupWasShippedWithoutItsListCountsAsAReader() {
+        old.groups().add(TEAM, BOBS);
+        takeOver();
+        next.raw.accounts().sharing().delete(Groups.usersOf(TEAM), BOB);
+        old.file(ADA, ARCHIVE, "private");
+        next.share(ADA, ARCHIVE, "$team", "lr");
+
+        assertEquals(1, rescue());
+
+        assertEquals(List.of(), readByBob());
+        assertEquals(List.of(BOBS), next.groups().users(TEAM));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.culver.node.site.rescue;
 
+import io.culver.accounts.directory.Groups;
 import io.culver.accounts.store.DirectoryEntry;
 import io.culver.accounts.store.SharingRecords;
 import io.culver.mailbox.domain.AccountState;
@@ -8,6 +9,7 @@ import io.culver.mailbox.sharing.AclIdentifiers;
 import io.culver.mailbox.store.Head;
 import io.culver.mailbox.work.Step;
 import io.culver.model.AccountId;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
@@ -214,6 +216,9 @@ public final class RangeRescue {
             });
             return;
         }
+        if (!order.preview) {
+            LaterChanges.duringRescue(order.term, () -> listInGroups(id, login.get()));
+        }
         try {
             account.revokeRights();
         } catch (MailException failure) {
@@ -221,6 +226,19 @@ public final class RangeRescue {
                     .addKeyValue("account", id)
                     .setCause(failure)
                     .log("Rights not revoked; that is repeated before the account's mail comes");
+        }
+    }
+
+    /**
+     * {@link Readers} relies on the lists of groups, which a standby fetches apart from the user's
+     * own record.
+     */
+    private void listInGroups(AccountId user, LoginName login) {
+        SharingRecords sharing = rescue.node().core().accounts().sharing();
+        for (GroupName group : rescue.groups().recorded(user)) {
+            if (sharing.find(Groups.usersOf(group), user).isEmpty()) {
+                sharing.put(Groups.usersOf(group), new SharingRecords.Owner(user, login));
+            }
         }
     }
 
