@@ -42,4 +42,9 @@ class RoleSimulationTest {
         System.out.println(mutant + ": " + found);
         assertTrue(found.contains("invariant"), found);
     }
+
+    @Test
+    void anEarlierRescueInTheSameTermEndsNoLaterOne() {
+        RoleSimulation.run(5571, RoleSimulation.Mutant.NONE, new HashMap<>());
+    }
 }

@@ -30,6 +30,9 @@ public record FormerPrimary(
     /** Of two records of one site, the greater one holds. In doubt, the rescue is due. */
     public static final Comparator<FormerPrimary> AGE =
             Comparator.comparingInt(FormerPrimary::term)
+
+                    // A standby that has missed a promotion begins the same term again.
+                    .thenComparing(FormerPrimary::replaced)
                     .thenComparingInt(FormerPrimary::revision)
                     .thenComparing(FormerPrimary::isDue);
 
