@@ -11,6 +11,7 @@ import io.culver.mailbox.domain.RandomRequests;
 import io.culver.mailbox.domain.Request;
 import io.culver.mailbox.domain.Story;
 import io.culver.mailbox.limits.RetentionLimits;
+import io.culver.mailbox.store.Head;
 import io.culver.model.EntryId;
 import io.culver.model.FlagChange;
 import io.culver.model.MailError;
@@ -150,7 +151,11 @@ class PastTest {
     }
 
     private boolean tailIsShort(AccountOwner owner) {
-        return owner.cached().seq().value() - checkpoint().seq().value() < 40;
+        return rig.log()
+                .head(OwnerRig.ACCOUNT)
+                .flatMap(Head::checkpoint)
+                .filter(it -> owner.cached().seq().value() - it.seq().value() < 40)
+                .isPresent();
     }
 
     private Checkpoint checkpoint() {
