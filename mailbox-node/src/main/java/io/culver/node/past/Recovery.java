@@ -27,6 +27,7 @@ import java.util.function.Supplier;
  * @param shortages in a preview, what the quota has no room for
  * @param examples in a preview, some of the messages that come back
  * @param undo the row for {@code timeline undo} that takes this result back
+ * @param copies of these messages, which stay in another account
  */
 public record Recovery(
         boolean preview,
@@ -37,7 +38,8 @@ public record Recovery(
         long kept,
         List<Shortage> shortages,
         List<ListedMessage> examples,
-        Optional<RowId> undo) {
+        Optional<RowId> undo,
+        List<TimelineRow.Copies> copies) {
     /**
      * The changes of one mailbox.
      *
@@ -136,7 +138,16 @@ public record Recovery(
     /** A report of progress, which has only the counts. */
     private static Recovery running(long done, long total) {
         return new Recovery(
-                false, done, done, total, List.of(), 0, List.of(), List.of(), Optional.empty());
+                false,
+                done,
+                done,
+                total,
+                List.of(),
+                0,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                List.of());
     }
 
     private static Recovery carryOut(
@@ -159,7 +170,8 @@ public record Recovery(
                         .toList(),
                 ListedMessage.of(it.examples(), account, operation, on),
                 Optional.of(RowId.of(account, range))
-                        .filter(_ -> !preview && !it.mailboxes().isEmpty()));
+                        .filter(_ -> !preview && !it.mailboxes().isEmpty()),
+                List.of());
     }
 
     /** Prints a line for each mailbox, and what else matters. */

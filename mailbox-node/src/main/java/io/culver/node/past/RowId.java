@@ -37,6 +37,11 @@ public record RowId(String value) implements TextValue {
         return new RowId(account + "_" + range.first() + "-" + range.last() + range.part());
     }
 
+    /** Whether it names mail that was brought back, so that its undo removes mail. */
+    public boolean mayRemove() {
+        return range().part().isEmpty() || range().part().startsWith("e");
+    }
+
     AccountId account() {
         return new AccountId(UUID.fromString(parts(value).group(1)));
     }

@@ -15,6 +15,7 @@ import io.culver.node.past.timeline.Present;
 import io.culver.node.past.timeline.Timelines;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -134,6 +135,14 @@ record TimelineView(Operation<?, ?> operation, Call<PastTopic> on, AccountId use
                         .toList(),
                 present.isUndone(burst, emails),
                 device(by),
-                by);
+                by,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 }

@@ -13,6 +13,7 @@ import io.culver.node.past.history.Recovered;
 import io.culver.node.past.history.RecoveryRun;
 import io.culver.node.past.history.RestoreMail;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,6 +32,34 @@ public record Timelines(AccountOwners owners, Groups groups, RestoreMail restore
     /** All bursts that the actor may see. */
     public Found all(AccountId account, Actor actor) {
         return find(account, actor, Optional.empty());
+    }
+
+    /** The losses of an account, the largest first. */
+    public List<Loss> losses(AccountId account) {
+        Found found = all(account, new Actor.Owner());
+        return found.bursts.stream()
+                .filter(it -> it.isLoss() && !found.present.isUndone(it, it.emails))
+                .map(Timelines::loss)
+                .sorted(Comparator.comparingLong(Loss::messages).reversed())
+                .toList();
+    }
+
+    private static Loss loss(Burst it) {
+        Loss.Kind kind =
+                it.isOfMailbox()
+                        ? Loss.Kind.MAILBOX_DELETED
+                        : it.isToDiscarded() ? Loss.Kind.TRASHED : Loss.Kind.EXPUNGED;
+        return new Loss(
+                "",
+                it.range(),
+                kind,
+                it.mailbox().name(),
+                it.author(),
+                it.first(),
+                it.last(),
+                it.emails,
+                0,
+                false);
     }
 
     /**
