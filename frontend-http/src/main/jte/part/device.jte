@@ -9,7 +9,7 @@
 !{var t = v.words();}
 !{var sentences = new Sentences(v.words());}
 <%-- One of the two may be null. --%>
-!{var program = sentences.programName(changes != null ? changes.by().program().orElse("") : logins.program());}
+!{var program = sentences.programVersion(changes != null ? changes.by().program().orElse("") : logins.program());}
 <li class="list-group-item entry">
     <div>
         <span class="fw-semibold">${t.name(program)}</span>

@@ -14,6 +14,7 @@ import io.culver.imap.protocol.State;
 import io.culver.imap.store.MailStore;
 import io.culver.imap.wire.ArgumentReader;
 import io.culver.model.Secret;
+import io.culver.model.login.ProgramName;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -26,7 +27,7 @@ import java.util.function.Function;
  */
 public final class Pop3Login {
     /** Stands for the client's program in logs, lists of sessions and histories. */
-    private static final String PROGRAM = "POP3";
+    private static final String PROGRAM = ProgramName.POP3;
 
     private final LoginConfig config;
     private final Function<Consumer<Session>, Logins> logins;

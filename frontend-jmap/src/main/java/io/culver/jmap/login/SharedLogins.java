@@ -10,6 +10,7 @@ import io.culver.mime.Charsets;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Secret;
+import io.culver.model.login.ProgramName;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.time.Clock;
@@ -111,7 +112,9 @@ public final class SharedLogins implements AutoCloseable {
                 new HttpLogins.Client(
                         request.client(),
                         request.isSecure(),
-                        request.header("user-agent").orElse("JMAP"));
+                        request.header("user-agent")
+                                .map(ProgramName::withoutFiller)
+                                .orElse("JMAP"));
         String value = header.group(2);
         try {
             if (header.group(1) != null) {

@@ -4,6 +4,7 @@ import gg.jte.Content;
 import io.culver.http.console.text.Words;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.model.login.ProgramName;
 import io.culver.node.access.Access;
 import io.culver.node.api.PrivateText;
 import io.culver.node.past.ChangeAuthor;
@@ -73,7 +74,7 @@ public record Sentences(Words words) {
     public String device(ChangeAuthor by) {
         return by.program()
                 .map(it ->
-                        programName(it)
+                        programVersion(it)
                                 + by.address().map(address -> " (" + address + ")").orElse(""))
                 .or(() -> by.name().map(LoginName::value))
                 .orElse(words.text(by.guest() ? "by.somebody" : "timeline.server"));
@@ -115,14 +116,25 @@ public record Sentences(Words words) {
         return words.name(programName(id));
     }
 
-    /** Such as {@code Thunderbird 140.2, Linux} for what a program has said in ID. RFC 2971 §3.3 */
+    /** Such as {@code Chrome on Windows}. */
     public String programName(String id) {
-        return id.isEmpty()
+        ProgramName it = ProgramName.of(id);
+        return onSystem(it.name(), it);
+    }
+
+    /** Such as {@code Chrome 131 on Windows}, for lists that have each version of a program. */
+    public String programVersion(String id) {
+        ProgramName it = ProgramName.of(id);
+        return onSystem(it.name() + it.version().map(version -> " " + version).orElse(""), it);
+    }
+
+    private String onSystem(String name, ProgramName program) {
+        return name.isEmpty()
                 ? words.text("by.unnamed-program")
-                : id.replaceFirst("^name=", "")
-                        .replaceFirst(", vendor=.*?(?=, os(-version)?=|$)", "")
-                        .replaceAll(", (os-)?version=", " ")
-                        .replace(", os=", ", ");
+                : name
+                        + program.system()
+                                .map(it -> " " + words.text("by.on-system") + " " + it)
+                                .orElse("");
     }
 
     public Content credential(String credential, Optional<String> appPassword) {

@@ -118,9 +118,10 @@ class PagePartsTest {
         var sentences =
                 new Sentences(new Words(Language.ALL.getFirst(), ZoneOffset.UTC, Instant.EPOCH));
         assertEquals(
-                "Mail 16.0, iOS 18.1",
+                "Mail on iOS",
                 sentences.programName(
                         "name=Mail, version=16.0, vendor=Fruit, Inc., os=iOS, os-version=18.1"));
+        assertEquals("Mail 16.0", sentences.programVersion("name=Mail, version=16.0"));
         assertEquals("a program without a name", sentences.programName(""));
     }
 
