@@ -147,6 +147,8 @@ public final class SiteTopic implements Topic {
     }
 
     private void enter(Site site) {
+        // A receiver may have been shipped a moment before the promotion.
+        others.events().feeds().expireReceivers();
         core.mail().owners().evictAll();
         if (!site.serves()) {
             core.watches().sessions().end(new SessionFilter.All(), SessionEndReason.OPERATOR);

@@ -232,6 +232,18 @@ class LostSiteTest {
     }
 
     @Test
+    void aReceiverThatWasShippedLastGetsTheFirstEvent() {
+        south.awaitStandby();
+        south.must("receiver add panel --kind=account");
+        south.awaitStandby();
+        south.must("site remove other");
+        north.must("site promote --force");
+        north.must("account add cy --none");
+
+        assertHas(north.must("event directory panel"), "\"cy\"");
+    }
+
+    @Test
     void rescuesByInvitationASiteThatHasRemovedItsStandby() throws IOException {
         south.awaitStandby();
         south.must("site remove other");

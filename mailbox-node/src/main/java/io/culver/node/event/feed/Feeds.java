@@ -114,6 +114,13 @@ public final class Feeds implements LogReceiver, AutoCloseable {
                 node.shared().round());
     }
 
+    /**
+     * Makes the next change read the receivers again, after their rows were written unannounced.
+     */
+    public void expireReceivers() {
+        known.expire();
+    }
+
     /** Reads the list of receivers. */
     void refresh() {
         known.refresh();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -20,10 +21,14 @@ import java.util.stream.Stream;
  */
 final class KnownFeeds {
     /** The feeds of the receivers that existed at a time. */
-    private record Known(List<Feed> feeds, Instant time, Optional<Octets> generation) {}
+    private record Known(List<Feed> feeds, Begin begun, Optional<Octets> generation) {}
+
+    /** When a read began, and after how many calls of {@link #expire}. */
+    private record Begin(Instant time, long expiries) {}
 
     private final EventEnvironment node;
     private final Function<EventReceiver, List<Feed>> factory;
+    private final AtomicLong expiries = new AtomicLong();
     private final Group common = new Group();
     private final Map<DomainName, Group> domains = new ConcurrentHashMap<>();
 
@@ -34,13 +39,19 @@ final class KnownFeeds {
 
     /** Its monitor is held while it is read. */
     private final class Group {
-        private volatile Known known = new Known(List.of(), Instant.EPOCH, Optional.empty());
+        private volatile Known known =
+                new Known(List.of(), new Begin(Instant.EPOCH, 0), Optional.empty());
 
         boolean isOlderThan(Duration age) {
-            return Duration.between(known.time, node.clock().instant()).abs().compareTo(age) >= 0;
+            return Duration.between(known.begun.time, node.clock().instant()).abs().compareTo(age)
+                    >= 0;
         }
 
-        void replace(List<EventReceiver> receivers, Instant begun, Optional<Octets> generation) {
+        boolean needsReading(Duration kept) {
+            return known.begun.expiries != expiries.get() || isOlderThan(kept);
+        }
+
+        void replace(List<EventReceiver> receivers, Begin begun, Optional<Octets> generation) {
             List<Feed> next = new ArrayList<>();
             for (EventReceiver receiver : receivers) {
                 if (!receiver.isRemoved()) {
@@ -103,9 +114,18 @@ final class KnownFeeds {
         });
     }
 
+    /** Makes the next use read the receivers again. Does not wait. */
+    void expire() {
+        expiries.incrementAndGet();
+    }
+
+    private Begin begin() {
+        return new Begin(node.clock().instant(), expiries.get());
+    }
+
     private void readCommon() {
         synchronized (common) {
-            Instant begun = node.clock().instant();
+            Begin begun = begin();
             StoredReceivers.Common read = node.receivers().common();
             common.replace(read.receivers(), begun, read.generation());
         }
@@ -113,9 +133,9 @@ final class KnownFeeds {
 
     /** Includes all common receivers that were added longer ago than the time of notice. */
     List<Feed> common() {
-        if (common.isOlderThan(EventLimits.NOTICE_TIME)) {
+        if (common.needsReading(EventLimits.NOTICE_TIME)) {
             synchronized (common) {
-                if (common.isOlderThan(EventLimits.NOTICE_TIME)) {
+                if (common.needsReading(EventLimits.NOTICE_TIME)) {
                     readCommon();
                 }
             }
@@ -136,11 +156,9 @@ final class KnownFeeds {
         synchronized (group) {
             Optional<Octets> generation = common.known.generation;
             if (!generation.equals(group.known.generation)
-                    || group.isOlderThan(EventLimits.DOMAIN_KEPT)) {
-                group.replace(
-                        node.receivers().sharing(Optional.of(domain)),
-                        node.clock().instant(),
-                        generation);
+                    || group.needsReading(EventLimits.DOMAIN_KEPT)) {
+                Begin begun = begin();
+                group.replace(node.receivers().sharing(Optional.of(domain)), begun, generation);
                 domains.putIfAbsent(domain, group); // it may have been forgotten meanwhile
             }
             return group.known.feeds;
