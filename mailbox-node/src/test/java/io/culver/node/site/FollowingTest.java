@@ -188,12 +188,13 @@ class FollowingTest extends FollowedPrimary {
     }
 
     @Test
-    void deliveriesLoadAnAccountOnlyForItsCheckpoints() {
+    void anAccountIsLoadedOnlyForItsCheckpoints() {
         var _ = pair(1);
         long before = loads();
         for (int i = 0; i < 5; i++) {
             standby.node.owners().evictAll();
             primary.deliver(ADA, "number " + i);
+            primary.expunge(ADA, it -> it.contains("number 2"));
             standby.pass();
         }
         assertEquals(before, loads());

@@ -86,6 +86,7 @@ final class SiteSimulation {
     private boolean isUnkind;
 
     private boolean isBusy;
+    private int passes;
     private boolean deletes = true;
 
     private SiteSimulation(long seed, WeakerRule rule, Map<String, Integer> seen) {
@@ -264,6 +265,10 @@ final class SiteSimulation {
     }
 
     private void pass() {
+        if (++passes % 2 == 0) {
+            // The witness loads all accounts, but a real standby has few of them in memory.
+            standby.node.owners().evictAll();
+        }
         isBusy = primary.here.site().current().serves();
         Set<Integer> parts =
                 random.nextBoolean()

@@ -48,14 +48,22 @@ public record StoredOutline(
 
     /** The octets to store: only the marks if the outline is too large, and else nothing. */
     public Optional<Octets> encode(AccountId account) {
-        return encodeWhole(account)
-                .or(() ->
-                        marks.equals(RecentMarks.NONE)
-                                ? Optional.empty()
-                                : NONE.with(marks).encodeWhole(account));
+        return seal(message(), account).or(() -> encodeMarks(account));
     }
 
-    private Optional<Octets> encodeWhole(AccountId account) {
+    /** As {@link #encode}, but {@link #decode} returns only the marks. */
+    public Optional<Octets> encodeRough(AccountId account) {
+        return seal(NONE.with(marks).message().setRough(with(RecentMarks.NONE).message()), account)
+                .or(() -> encodeMarks(account));
+    }
+
+    private Optional<Octets> encodeMarks(AccountId account) {
+        return marks.equals(RecentMarks.NONE)
+                ? Optional.empty()
+                : seal(NONE.with(marks).message(), account);
+    }
+
+    private CheckpointProto.Outline.Builder message() {
         var message =
                 CheckpointProto.Outline.newBuilder()
                         .setRoot(RootCodec.message(root()))
@@ -71,6 +79,11 @@ public record StoredOutline(
                         message.getCatalogueBuilder()
                                 .addMailboxes(
                                         CatalogueCodec.encode(new StoredMailbox(it, List.of()))));
+        return message;
+    }
+
+    private static Optional<Octets> seal(
+            CheckpointProto.Outline.Builder message, AccountId account) {
         return Optional.of(ChecksummedFrame.seal(message.build(), place(account)))
                 .filter(it -> it.size() <= MemoryLimits.OUTLINE_OCTETS);
     }
@@ -145,6 +158,20 @@ public record StoredOutline(
                 root.hash(),
                 message.getTailOctets(),
                 marks(message.getRecent()));
+    }
+
+    /**
+     * Absent unless {@link #encodeRough} has stored an outline. Can fail with {@code CORRUPTION}.
+     */
+    public static Optional<StoredOutline> decodeRough(Octets octets, AccountId account) {
+        return ChecksummedFrame.open(
+                octets, CheckpointProto.Outline.parser(), StoredOutline::rough, place(account));
+    }
+
+    private static Optional<StoredOutline> rough(CheckpointProto.Outline message) {
+        return message.hasRough()
+                ? Optional.of(decode(message.getRough()).with(marks(message.getRecent())))
+                : Optional.empty();
     }
 
     private static long[] place(AccountId account) {

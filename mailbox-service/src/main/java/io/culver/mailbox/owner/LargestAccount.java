@@ -42,8 +42,7 @@ public final class LargestAccount {
 
     /** Fails with {@code LIMIT} if there is no room for an account with this number of messages. */
     void require(AccountId account, long messages) {
-        long needed = HEAP_PARTS * HeapEstimate.ofMessages(messages);
-        if (needed <= heap.octets()) {
+        if (hasRoomFor(messages)) {
             return;
         }
         metrics.tooLarge();
@@ -52,7 +51,7 @@ public final class LargestAccount {
                     .addKeyValue("account", account)
                     .addKeyValue("messages", messages)
                     .addKeyValue("heap_mib", heap.octets() >> 20)
-                    .addKeyValue("needed_mib", (needed >> 20) + 1)
+                    .addKeyValue("needed_mib", (needed(messages) >> 20) + 1)
                     .log("Account is too large for the heap and is refused; raise the heap");
         }
         throw MailboxLimit.ACCOUNT_HEAP.refusal();
@@ -65,5 +64,13 @@ public final class LargestAccount {
         } else if (change instanceof Change.MessagesCopied it) {
             require(account, before.messageCount() + it.sourceUids().size());
         }
+    }
+
+    boolean hasRoomFor(long messages) {
+        return needed(messages) <= heap.octets();
+    }
+
+    private static long needed(long messages) {
+        return HEAP_PARTS * HeapEstimate.ofMessages(messages);
     }
 }

@@ -4,6 +4,7 @@ import io.culver.mailbox.codec.EntryCodec;
 import io.culver.mailbox.codec.StoredOutline;
 import io.culver.mailbox.domain.AccountState;
 import io.culver.mailbox.domain.Change;
+import io.culver.mailbox.domain.FollowedOutline;
 import io.culver.mailbox.domain.Outline;
 import io.culver.mailbox.domain.RecentMarks;
 import io.culver.mailbox.limits.MailboxLimits;
@@ -23,7 +24,8 @@ import java.util.Optional;
 
 /**
  * Appends entries of another site unchanged, after it has checked that they follow the log and can
- * be applied. As for a delivery, the outline is enough unless an entry concerns existing messages.
+ * be applied. A {@link FollowedOutline} is enough for that, so the account is loaded only for its
+ * checkpoints. For one thread.
  */
 public final class LogFollower {
     /** More than one call can add. */
@@ -34,6 +36,11 @@ public final class LogFollower {
     private final DamagedAccounts damaged;
     private final Timeline timeline;
     private final Checkpointer checkpointer;
+
+    /**
+     * The end of the log as this has last seen it; absent if the whole account is loaded or needed.
+     */
+    private Optional<FollowedAccount> outlined = Optional.empty();
 
     LogFollower(
             AccountId account,
@@ -48,31 +55,35 @@ public final class LogFollower {
         this.checkpointer = checkpointer;
     }
 
+    /** The state as this node knows it, maybe only as a rough outline. */
+    public AccountState state() {
+        outlined = timeline.knownOutline().map(FollowedAccount::exact).or(this::readOutline);
+        return outlined.map(FollowedAccount::base).orElseGet(this::loaded).state();
+    }
+
     /**
-     * Returns the state after the entries, maybe without its messages. Their contents must be
+     * Returns the state after the entries, maybe only as a rough outline. Their contents must be
      * stored. Fails with {@code INVALID} if they do not follow; with {@code LIMIT} if a checkpoint
      * would have to drop a part of the past.
      */
     public AccountState append(List<Octets> entries) {
         List<EntryCodec.Linked> decoded = entries.stream().map(EntryCodec::decode).toList();
         int done = 0;
-        Optional<OutlinedAccount> outline = damaged.watch(account, () -> outlineFor(decoded));
-        LoadedAccount now = outline.map(OutlinedAccount::base).orElseGet(this::current);
+        outlined = outlineFor(decoded);
+        LoadedAccount now = outlined.map(FollowedAccount::base).orElseGet(this::current);
         while (done < entries.size()) {
             // Only a checkpoint adds archives, so an outline saves this read until the next one.
-            if (outline.isEmpty() || now.tailEntries() == 0) {
+            if (outlined.isEmpty() || now.tailEntries() == 0) {
                 requireRoomForArchives(now.head());
             }
-            done +=
-                    commitSome(
-                            now,
-                            outline.map(OutlinedAccount::outline),
-                            entries.subList(done, entries.size()));
-            outline = timeline.knownOutline().filter(it -> !checkpointer.isDue(it.base()));
-            if (outline.isEmpty() && checkpointer.isDue(loaded())) {
+            done += commitSome(now, entries.subList(done, entries.size()));
+            outlined =
+                    outlined.filter(
+                            it -> timeline.known().isEmpty() && !checkpointer.isDue(it.base()));
+            if (outlined.isEmpty() && checkpointer.isDue(loaded())) {
                 checkpointer.checkpoint(1);
             }
-            now = outline.map(OutlinedAccount::base).orElseGet(this::loaded);
+            now = outlined.map(FollowedAccount::base).orElseGet(this::loaded);
         }
         return now.state();
     }
@@ -89,15 +100,29 @@ public final class LogFollower {
      * Absent if the whole account is loaded or needed. Reads nothing if the entries follow the
      * known outline.
      */
-    private Optional<OutlinedAccount> outlineFor(List<EntryCodec.Linked> entries) {
-        if (!entries.stream().allMatch(it -> Outline.canApply(it.entry().change()))) {
-            return Optional.empty();
+    private Optional<FollowedAccount> outlineFor(List<EntryCodec.Linked> entries) {
+        List<Change> changes = entries.stream().map(it -> it.entry().change()).toList();
+        if (changes.stream().anyMatch(Change.LifeBegun.class::isInstance)) {
+            return Optional.empty(); // a life begins with a checkpoint
         }
         Optional<EntryHash> before =
                 entries.stream().findFirst().map(EntryCodec.Linked::predecessor);
-        return timeline.knownOutline()
-                .filter(it -> it.head().hash().equals(before))
-                .or(() -> timeline.outline(true));
+        long added = changes.stream().mapToLong(FollowedOutline::addedBy).sum();
+        return outlined.filter(it -> it.outlined().head().hash().equals(before))
+                .or(this::readOutline)
+                .filter(it -> hasRoom(it, added));
+    }
+
+    /**
+     * A rough outline counts too many messages, so only the whole account may be rejected as too
+     * large.
+     */
+    private boolean hasRoom(FollowedAccount known, long added) {
+        return environment.largest().hasRoomFor(known.base().state().messageCount() + added);
+    }
+
+    private Optional<FollowedAccount> readOutline() {
+        return damaged.watch(account, timeline::outlineToFollow);
     }
 
     private void requireRoomForArchives(Head head) {
@@ -108,13 +133,9 @@ public final class LogFollower {
         }
     }
 
-    /**
-     * Returns how many it has appended.
-     *
-     * @param known present if the base has no messages
-     */
-    private int commitSome(LoadedAccount base, Optional<Outline> known, List<Octets> entries) {
-        Optional<Outline> outline = known;
+    /** Returns how many it has appended. */
+    private int commitSome(LoadedAccount base, List<Octets> entries) {
+        Optional<FollowedOutline> outline = outlined.map(FollowedAccount::outline);
         AccountState state = base.state();
         EntryHash hash = base.head().predecessor(account);
         int count = 0;
@@ -130,8 +151,8 @@ public final class LogFollower {
                 break;
             }
             AccountState after = apply(state, hash, linked);
-            outline = outline.map(it -> it.followedBy(after));
-            state = outline.map(Outline::state).orElse(after);
+            outline = outline.map(it -> it.after(linked.entry().change(), after));
+            state = outline.map(it -> it.outline().state()).orElse(after);
             hash = EntryHash.of(stored);
             count++;
             if (isLife) {
@@ -142,24 +163,32 @@ public final class LogFollower {
         commit(
                 base,
                 entries.subList(0, count),
-                outline.isPresent() ? outline.get() : Outline.of(state));
+                outline.isPresent()
+                        ? outline.get()
+                        : new FollowedOutline(Outline.of(state), false));
         return count;
     }
 
     /** Stores the outline with the entries, so that the next ones need not load the account. */
-    private void commit(LoadedAccount base, List<Octets> entries, Outline after) {
+    private void commit(LoadedAccount base, List<Octets> entries, FollowedOutline followed) {
+        Outline after = followed.outline();
         EntryHash hash = EntryHash.of(entries.getLast());
         long tail = base.tailOctets() + entries.stream().mapToLong(Octets::size).sum();
         // The other site's marks are not in its log, and its sessions may know all these messages.
         RecentMarks marks = RecentMarks.aboveAll(after.state());
+        var row = new StoredOutline(after, Optional.of(hash), tail, marks);
         Optional<Octets> stored =
-                new StoredOutline(after, Optional.of(hash), tail, marks).encode(account);
+                followed.isRough() ? row.encodeRough(account) : row.encode(account);
         var commit = new Commit(new CommitId(environment.newId()), entries, hash, stored);
         if (!(new Committer(account, environment).append(base.head(), commit)
                 instanceof AppendOutcome.Appended(Head head))) {
             throw notWritten();
         }
-        timeline.followed(new OutlinedAccount(after, head, tail, marks));
+        outlined =
+                Optional.of(
+                        new FollowedAccount(
+                                new OutlinedAccount(after, head, tail, marks), followed.isRough()));
+        timeline.followed(outlined.get());
     }
 
     private AccountState apply(AccountState state, EntryHash hash, EntryCodec.Linked linked) {
@@ -180,6 +209,9 @@ public final class LogFollower {
         } catch (RuntimeException _) {
             throw new MailException(
                     MailError.INVALID, "An entry cannot be applied to the state before it");
+        }
+        if (FollowedOutline.reusesUids(state, change)) {
+            throw new MailException(MailError.INVALID, "An entry gives a UID again");
         }
         if (!isInTurn(change, state.nextEmail())) {
             throw new MailException(MailError.INVALID, "An entry reserves email ids out of turn");

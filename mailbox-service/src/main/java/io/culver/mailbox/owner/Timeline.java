@@ -158,13 +158,29 @@ final class Timeline {
         }
         return locked(() -> {
             if (loaded == null && (isFresh || outlined == null)) {
-                readOutline();
+                useOutline(readOutline());
             }
             return knownOutline();
         });
     }
 
-    private void readOutline() {
+    /** As a fresh {@link #outline}, but may return a rough one, which this does not keep. */
+    Optional<FollowedAccount> outlineToFollow() {
+        return locked(() -> {
+            if (loaded != null) {
+                return Optional.empty();
+            }
+            OutlinedHead read = readOutline();
+            Optional<FollowedAccount> rough = FollowedAccount.rough(account, read);
+            if (rough.isPresent()) {
+                return rough;
+            }
+            useOutline(read);
+            return knownOutline().map(FollowedAccount::exact);
+        });
+    }
+
+    private OutlinedHead readOutline() {
         environment.metrics().headRead();
         OutlinedHead read = damaged.outlinedHead(account).orElseThrow(Timeline::noSuchAccount);
         read.head().requireReadable();
@@ -172,6 +188,10 @@ final class Timeline {
         if (before != null) {
             LogReader.requireNoFork(before.head(), read.head());
         }
+        return read;
+    }
+
+    private void useOutline(OutlinedHead read) {
         Optional<OutlinedAccount> found = OutlinedAccount.of(account, read);
         if (found.isEmpty()) {
             residents.load(account, expect -> loadFromLatest(read.head(), expect));
@@ -309,11 +329,15 @@ final class Timeline {
     }
 
     /** Applies a commit with the entries of another site, without loading the account. */
-    void followed(OutlinedAccount after) {
+    void followed(FollowedAccount followed) {
+        OutlinedAccount after = followed.outlined();
         locked(() -> {
             OutlinedAccount before = outlined;
             if (loaded != null) {
                 var _ = catchUp(after.head());
+            } else if (followed.isRough()) {
+                outlined = null;
+                listener.changed(after.head().seq(), mailboxesOf(after));
             } else if (before == null || after.head().seq().isAfter(before.head().seq())) {
                 publish(after, mailboxesOf(after));
             }

@@ -6,7 +6,6 @@ import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.NewContents;
 import io.culver.mailbox.domain.NewMessage;
 import io.culver.mailbox.ingest.ArrivingReplies;
-import io.culver.mailbox.owner.AccountOwner;
 import io.culver.mailbox.owner.LogFollower;
 import io.culver.mailbox.store.AccountLog;
 import io.culver.mailbox.store.Head;
@@ -183,9 +182,8 @@ public record LogCopy(
                     messages.add(it);
                 }
             }
-            AccountOwner owner = copy.node.owners().owner(copy.account);
-            follower = owner.follower();
-            state = owner.cachedOutline();
+            follower = copy.node.owners().owner(copy.account).follower();
+            state = follower.state();
             if (!copy.isFirst) {
                 copy.watcher.continuesFrom(state);
             }
