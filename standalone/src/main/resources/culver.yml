@@ -94,7 +94,7 @@ culver:
     # The address at which users reach the console, such as `https://mail.example.org`. Notices of a loss, login
     # links and single sign-on need it.
     address: ""
-    # A user gets a notice in INBOX if a device deletes this many messages of one folder at a time. 0 turns
+    # A user gets a notice in INBOX if they lose this many messages at a time, in any folders. 0 turns
     # notices off.
     notice-from: 100
     # The language of notices: `en` or `de`.

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * How the console looks for the users of each domain. The logo has a row of its own, as each page
@@ -19,6 +20,9 @@ import java.util.regex.Pattern;
 public record Brands(Registry registry) {
     /** The largest logo. */
     public static final int LOGO_OCTETS = 128 * 1024;
+
+    /** A host itself, and the domains above it. */
+    private static final int LEVELS = 3;
 
     private static final String BRAND = "brand";
     private static final String LOGO = "logo";
@@ -67,6 +71,15 @@ public record Brands(Registry registry) {
 
     Optional<Brand> find(DomainName domain) {
         return table(domain, Brand.class).findIfSound(BRAND);
+    }
+
+    /** The brand of a user's domain, or else of the nearest domain of the console's host name. */
+    public Optional<Brand> nearest(Optional<DomainName> own, String host) {
+        Stream<DomainName> ofHost =
+                Stream.iterate(host, it -> !it.isEmpty(), it -> it.replaceFirst("^[^.]*\\.?", ""))
+                        .limit(LEVELS)
+                        .map(DomainName::new);
+        return Stream.concat(own.stream(), ofHost).flatMap(it -> find(it).stream()).findFirst();
     }
 
     Optional<Logo> logo(DomainName domain) {

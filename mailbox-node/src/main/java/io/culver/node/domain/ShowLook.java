@@ -9,7 +9,6 @@ import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Anybody may see a brand, as the login page shows it. */
 @Description(
@@ -23,8 +22,6 @@ public record ShowLook(
         @Argument(text = "The host name of the request.") Optional<DomainName> host,
         @Argument(text = "Also returns the logo.") boolean withLogo)
         implements Operation<DomainTopic, ShowLook.Look> {
-    /** The host itself, and the domains above it. */
-    private static final int LEVELS = 3;
 
     public record Look(
             Optional<Brands.Brand> brand, Optional<Brands.Logo> logo, boolean singleSignOn) {
@@ -39,19 +36,10 @@ public record ShowLook(
     @Override
     public Look run(Call<DomainTopic> on) {
         Brands brands = on.topic().brands();
-        Stream<DomainName> ofHost =
-                Stream.iterate(
-                                host.map(DomainName::value).orElse(""),
-                                it -> !it.isEmpty(),
-                                it -> it.replaceFirst("^[^.]*\\.?", ""))
-                        .limit(LEVELS)
-                        .map(DomainName::new);
         Optional<Brands.Brand> brand =
-                Stream.concat(
-                                on.caller().name().flatMap(on.topic().domains()::domainOf).stream(),
-                                ofHost)
-                        .flatMap(it -> brands.find(it).stream())
-                        .findFirst();
+                brands.nearest(
+                        on.caller().name().flatMap(on.topic().domains()::domainOf),
+                        host.map(DomainName::value).orElse(""));
         return new Look(
                 brand,
                 brand.filter(_ -> withLogo).flatMap(it -> brands.logo(it.domain())),

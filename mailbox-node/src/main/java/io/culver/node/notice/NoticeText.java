@@ -1,79 +1,57 @@
 package io.culver.node.notice;
 
-import io.culver.node.past.RowId;
-import io.culver.node.past.timeline.Burst;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
-import java.util.Base64;
-import java.util.Locale;
-
-/**
- * The message about a loss, in each language of the console. It gets the number of messages, the
- * mailbox and the link.
- */
+/** The words of a notice, in each language of the console. */
 public enum NoticeText {
     EN(
-            "%d messages were deleted",
-            """
-            %d messages of the folder "%s" were just deleted, or moved to Trash or Junk.
-
-            If that was not intended, you can see which device did it, and undo it:
-
-            %s
-
-            If it was intended, you need to do nothing.
-            """),
+            new Words(
+                    "%s messages were deleted from your mailbox",
+                    "%s messages of %s were just deleted or moved to Trash:",
+                    "your mailbox",
+                    "%s from “%s”, by %s",
+                    "%s more",
+                    "Inbox",
+                    "%s on %s",
+                    "a program without a name",
+                    "another user",
+                    "A program that uses POP3 deletes mail here after it has fetched it, unless it is set to keep it.",
+                    "If you meant to do that, there is nothing to do. If not, you can undo it:",
+                    "Get mail back",
+                    "You can also open %s yourself. We never ask for your password by mail.")),
     DE(
-            "%d Nachrichten wurden entfernt",
-            """
-            %d Nachrichten des Ordners "%s" wurden soeben gelöscht oder in den Papierkorb oder Spam-Ordner verschoben.
+            new Words(
+                    "%s Nachrichten wurden aus Ihrem Postfach gelöscht",
+                    "%s Nachrichten von %s wurden soeben gelöscht oder in den Papierkorb verschoben:",
+                    "Ihrem Postfach",
+                    "%s aus „%s“, durch %s",
+                    "%s weitere",
+                    "Posteingang",
+                    "%s auf %s",
+                    "ein Programm ohne Namen",
+                    "jemand anderen",
+                    "Ein Programm mit POP3 löscht Post hier nach dem Abruf, wenn es nicht anders eingestellt ist.",
+                    "Wenn das Absicht war, ist nichts zu tun. Wenn nicht, können Sie es rückgängig machen:",
+                    "Post zurückholen",
+                    "Sie können %s auch selbst öffnen. Wir fragen nie per E-Mail nach Ihrem Passwort."));
 
-            Falls das ein Versehen war, sehen Sie hier, welches Gerät es war, und können es rückgängig machen:
+    record Words(
+            String subject,
+            String lead,
+            String mailbox,
+            String loss,
+            String more,
+            String inbox,
+            String onSystem,
+            String unnamed,
+            String guest,
+            String pop3,
+            String advice,
+            String link,
+            String trust) {}
 
-            %s
+    @SuppressWarnings("ImmutableEnumChecker") // a record of strings
+    final Words words;
 
-            Falls es Absicht war, müssen Sie nichts tun.
-            """);
-
-    private final String subject;
-    private final String body;
-
-    NoticeText(String subject, String body) {
-        this.subject = subject;
-        this.body = body;
-    }
-
-    /** RFC 5322 §3.6, RFC 3834 §5 */
-    byte[] message(Burst loss, RowId row, URI console, Instant now) {
-        long count = loss.emails().size();
-        String text =
-                String.format(
-                        Locale.ROOT,
-                        body,
-                        count,
-                        loss.mailbox().name(),
-                        console.resolve("/timeline/row?row=" + row));
-        return String.join(
-                        "\r\n",
-                        "From: <postmaster@" + console.getHost() + ">",
-                        "Subject: " + String.format(Locale.ROOT, subject, count),
-                        "Date: "
-                                + DateTimeFormatter.RFC_1123_DATE_TIME.format(
-                                        now.atOffset(ZoneOffset.UTC)),
-                        "Message-ID: <" + row + "@" + console.getHost() + ">",
-                        "Auto-Submitted: auto-generated",
-                        "MIME-Version: 1.0",
-                        "Content-Type: text/plain; charset=utf-8",
-                        "Content-Transfer-Encoding: base64",
-                        "",
-                        Base64.getMimeEncoder()
-                                .encodeToString(
-                                        text.replace("\n", "\r\n")
-                                                .getBytes(StandardCharsets.UTF_8)),
-                        "")
-                .getBytes(StandardCharsets.US_ASCII);
+    NoticeText(Words words) {
+        this.words = words;
     }
 }

@@ -1,27 +1,32 @@
 package io.culver.node.notice;
 
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.contents.Upload;
+import io.culver.mailbox.round.Pass;
 import io.culver.mailbox.round.Round;
 import io.culver.model.AccountId;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
 import io.culver.model.DataSize;
+import io.culver.model.DomainName;
 import io.culver.model.Flags;
+import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.model.OpId;
+import io.culver.model.Origin;
 import io.culver.node.api.Table;
 import io.culver.node.api.Topic;
-import io.culver.node.past.RowId;
-import io.culver.node.past.timeline.Burst;
+import io.culver.node.domain.Brands;
+import io.culver.node.past.timeline.Loss;
 import io.culver.node.past.timeline.Timelines;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,6 +41,10 @@ import org.slf4j.LoggerFactory;
 public final class NoticeTopic implements Topic {
     private static final Logger log = LoggerFactory.getLogger(NoticeTopic.class);
     private static final Duration BETWEEN_NOTICES = Duration.ofDays(1);
+
+    /** Many programs delete by POP3 whatever they fetch. Their users need no reminder each day. */
+    private static final Duration BETWEEN_POP3_NOTICES = Duration.ofDays(90);
+
     private static final Duration PERIOD = Duration.ofSeconds(5);
 
     /** The last notice of an account. */
@@ -55,17 +64,7 @@ public final class NoticeTopic implements Topic {
         config.ifPresent(it -> {
             var removals = new Removals(it.messages());
             core.hooks().onCommit(removals);
-            rounds.add(
-                    Round.every(
-                            PERIOD,
-                            "loss-notices",
-                            pass ->
-                                    removals.forEachDue(
-                                            now(),
-                                            (account, since) -> {
-                                                pass.giveWay();
-                                                examine(account, since, it);
-                                            })));
+            rounds.add(Round.every(PERIOD, "loss-notices", pass -> examineDue(removals, it, pass)));
         });
     }
 
@@ -74,38 +73,72 @@ public final class NoticeTopic implements Topic {
         return rounds;
     }
 
-    private void examine(AccountId account, Instant since, NoticeConfig config) {
-        try {
-            if (table(account).find(account.toString()).filter(this::isRecent).isEmpty()) {
-                Timelines.Found found = timelines.all(account, new Actor.Owner());
-                found.bursts().stream()
-                        .filter(it ->
-                                it.isLoss()
-                                        && !it.last().isBefore(since)
-                                        && it.emails().size() >= config.messages()
-                                        && !found.present().isUndone(it, it.emails()))
-                        .max(Comparator.comparingLong(it -> it.emails().size()))
-                        .ifPresent(it -> tell(account, it, config));
-            }
-        } catch (MailException failure) {
-            log.atInfo()
-                    .addKeyValue("account", account)
-                    .addKeyValue("reason", failure.getMessage())
-                    .log("User is not told of a large loss; the timeline has it");
+    private void examineDue(Removals removals, NoticeConfig config, Pass pass) {
+        removals.forEachDue(
+                now(),
+                (account, count) -> {
+                    pass.giveWay();
+                    try {
+                        examine(account, count, config);
+                    } catch (MailException failure) {
+                        log.atInfo()
+                                .addKeyValue("account", account)
+                                .addKeyValue("reason", failure.getMessage())
+                                .log("User is not told of a large loss; the timeline has it");
+                    }
+                });
+    }
+
+    /** Reads the timeline only if the account can get a notice. */
+    private void examine(AccountId account, Removals.Count count, NoticeConfig config) {
+        Optional<Told> told = table(account).find(account.toString());
+        boolean skipsPop3 =
+                told.filter(it -> now().isBefore(it.time.plus(BETWEEN_POP3_NOTICES))).isPresent();
+        long removed = count.messages() - (skipsPop3 ? count.byPop3() : 0);
+        if (removed < config.messages() || told.filter(this::isRecent).isPresent()) {
+            return;
+        }
+        List<Loss> losses =
+                timelines.losses(account).stream()
+                        .filter(it -> !it.wasDiscarded() && !it.last().isBefore(count.first()))
+                        .filter(it -> it.author().origin() instanceof Origin.Login)
+                        .filter(it -> !skipsPop3 || !Removals.isPop3(it.author().origin()))
+                        .toList();
+        if (LossNotice.count(losses) >= config.messages()) {
+            Letterhead head = letterhead(nameOf(account, count), config.console());
+            tell(account, new LossNotice(head, config.text().words, losses));
         }
     }
 
-    private void tell(AccountId account, Burst loss, NoticeConfig config) {
+    /** The directory cannot be searched by id, but the session has a name that it can confirm. */
+    private Optional<LoginName> nameOf(AccountId account, Removals.Count count) {
+        Optional<LoginName> name = count.login();
+        if (count.actor() instanceof Actor.Guest guest) {
+            name =
+                    core.mail().identifiers().sharing(guest.account()).owners().stream()
+                            .filter(it -> it.account().equals(account))
+                            .map(it -> it.login())
+                            .findAny();
+        }
+        return name.flatMap(core.accounts().store().directory()::findQuickly)
+                .filter(it -> it.account().equals(account))
+                .map(DirectoryEntry::login);
+    }
+
+    private Letterhead letterhead(Optional<LoginName> user, URI console) {
+        Optional<DomainName> domain = user.flatMap(core.accounts().domains()::domainOf);
+        var brands = new Brands(core.accounts().store().registry());
+        return new Letterhead(user, domain, brands.nearest(domain, console.getHost()), console);
+    }
+
+    private void tell(AccountId account, LossNotice notice) {
         RandomGenerator random = core.node().random();
         var id = new UUID(random.nextLong(), random.nextLong());
         var own = Optional.of(new Told(now(), id.toString()));
         if (table(account)
                 .update(account.toString(), row -> row.filter(this::isRecent).or(() -> own))
                 .equals(own)) {
-            byte[] message =
-                    config.text()
-                            .message(
-                                    loss, RowId.of(account, loss.range()), config.console(), now());
+            byte[] message = notice.message(id, now());
             Upload upload =
                     core.mail()
                             .appends()

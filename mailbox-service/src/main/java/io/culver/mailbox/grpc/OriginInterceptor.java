@@ -12,6 +12,7 @@ import io.culver.proto.log.LogText;
 import io.culver.proto.trust.Caller;
 import io.culver.proto.trust.GrantHeader;
 import io.culver.proto.trust.OriginHeader;
+import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -49,19 +50,23 @@ public final class OriginInterceptor implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         return OriginHeader.belongsTo(call.getMethodDescriptor())
-                ? Contexts.interceptCall(CallOrigin.of(origin(call, headers)), call, headers, next)
+                ? Contexts.interceptCall(withOrigin(call, headers), call, headers, next)
                 : next.startCall(call, headers);
     }
 
-    private Origin origin(ServerCall<?, ?> call, Metadata headers) {
+    private Context withOrigin(ServerCall<?, ?> call, Metadata headers) {
         Origin claimed = OriginHeader.read(headers);
         byte[] token = headers.get(GrantHeader.KEY);
         if (token != null) {
             String frontEnd = Caller.of(call).map(it -> it.name().toString()).orElse("");
             return grants.read(Octets.wrap(token), frontEnd)
-                    .map(grant -> login(grant, claimed))
-                    .orElse(Origin.UNKNOWN);
+                    .map(grant -> CallOrigin.of(login(grant, claimed), grant.user()))
+                    .orElseGet(() -> CallOrigin.of(Origin.UNKNOWN));
         }
+        return CallOrigin.of(withoutLogin(claimed));
+    }
+
+    private static Origin withoutLogin(Origin claimed) {
         String session = name(LogFacts.current().values().getOrDefault(LogFacts.SESSION, ""));
         return switch (claimed) {
             case Origin.Delivery _ -> new Origin.Delivery(session);

@@ -1,6 +1,7 @@
 package io.culver.mailbox.owner;
 
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.Origin;
 import io.grpc.Context;
 import java.util.Optional;
@@ -16,6 +17,9 @@ public final class CallOrigin {
     private static final Context.Key<Optional<ConsoleUser>> USER =
             Context.keyWithDefault("console user", Optional.empty());
 
+    private static final Context.Key<Optional<LoginName>> LOGIN =
+            Context.keyWithDefault("login", Optional.empty());
+
     /**
      * The own account and the address of a person who calls an operation. Entries do not store
      * them.
@@ -27,6 +31,11 @@ public final class CallOrigin {
     /** The current context, with this origin. */
     public static Context of(Origin origin) {
         return Context.current().withValue(KEY, origin);
+    }
+
+    /** The same for the session of this user. Entries do not store the name. */
+    public static Context of(Origin origin, LoginName user) {
+        return of(origin).withValue(LOGIN, Optional.of(user));
     }
 
     /** Does the work on this thread, with this origin. */
@@ -51,5 +60,9 @@ public final class CallOrigin {
 
     public static Optional<ConsoleUser> consoleUser() {
         return USER.get();
+    }
+
+    static Optional<LoginName> login() {
+        return LOGIN.get();
     }
 }

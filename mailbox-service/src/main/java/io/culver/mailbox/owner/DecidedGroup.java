@@ -226,7 +226,13 @@ final class DecidedGroup {
         state = state.apply(entry, seq);
         steps.add(
                 new LogReceiver.Decided(
-                        before, change, pending.origin(), state, entry, pending.consoleUser()));
+                        before,
+                        change,
+                        pending.origin(),
+                        state,
+                        entry,
+                        pending.consoleUser(),
+                        pending.login()));
         history =
                 history.plus(
                         new RecentChanges.Committed(

@@ -5,6 +5,7 @@ import io.culver.mailbox.domain.Change;
 import io.culver.mailbox.domain.Entry;
 import io.culver.mailbox.domain.Outline;
 import io.culver.model.AccountId;
+import io.culver.model.LoginName;
 import io.culver.model.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -18,14 +19,19 @@ public interface LogReceiver {
     /** Wants no entry. */
     LogReceiver NONE = (_, _) -> (_, _) -> {};
 
-    /** An entry that is about to be committed. Its states may be those of an {@link Outline}. */
+    /**
+     * An entry that is about to be committed. Its states may be those of an {@link Outline}.
+     *
+     * @param login the name of the user whose mail program requested it, who may be a guest
+     */
     record Decided(
             AccountState before,
             Change change,
             Origin origin,
             AccountState after,
             Entry entry,
-            Optional<CallOrigin.ConsoleUser> consoleUser) {}
+            Optional<CallOrigin.ConsoleUser> consoleUser,
+            Optional<LoginName> login) {}
 
     /**
      * Is called once a commit has ended, with any outcome. Its requests and the next commit wait

@@ -4,6 +4,7 @@ import io.culver.mailbox.domain.Answer;
 import io.culver.mailbox.domain.Request;
 import io.culver.model.Actor;
 import io.culver.model.Attempt;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Origin;
@@ -26,6 +27,7 @@ final class PendingRequest {
     private final Request request;
     private final Origin origin;
     private final Optional<CallOrigin.ConsoleUser> consoleUser = CallOrigin.consoleUser();
+    private final Optional<LoginName> login = CallOrigin.login();
     private final BooleanSupplier hasLostClaim;
     private final Context trace = Context.current();
     private final LogFacts facts = LogFacts.current();
@@ -67,6 +69,10 @@ final class PendingRequest {
 
     Origin origin() {
         return origin;
+    }
+
+    Optional<LoginName> login() {
+        return login;
     }
 
     Optional<CallOrigin.ConsoleUser> consoleUser() {

@@ -1,14 +1,11 @@
 package io.culver.standalone.http;
 
 import static io.culver.standalone.http.Browser.assertSays;
-import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.culver.node.past.timeline.TimelineLimits;
-import io.culver.standalone.console.LateClock;
 import io.culver.standalone.http.ServedApi.Answer;
 import io.culver.testkit.imap.ImapClient;
 import io.culver.testkit.net.LmtpClient;
@@ -18,8 +15,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,11 +26,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The accidents of users, and how they learn of them. */
+/** The accidents of users, and how they undo them. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TimelinePagesTest {
-    private final LateClock clock = new LateClock();
+
     private ServedApi api;
     private String root;
     private String ada;
@@ -53,12 +48,7 @@ class TimelinePagesTest {
                                 "culver.lmtp.enabled",
                                 true,
                                 "culver.lmtp.port",
-                                0,
-                                "culver.console.address",
-                                "https://mail.example",
-                                "culver.console.notice-from",
-                                20),
-                        clock);
+                                0));
         root = api.administrator("root", false, false);
     }
 
@@ -239,10 +229,6 @@ class TimelinePagesTest {
                         .size());
     }
 
-    private void advance(Duration time) {
-        clock.lag(Duration.between(clock.instant().plus(time), Instant.now()));
-    }
-
     @Test
     void saysThatMailHasExpired() throws IOException {
         fill(ada, "INBOX", 2);
@@ -250,33 +236,6 @@ class TimelinePagesTest {
         String button = Browser.form(browser.get("/timeline"), "2 messages");
         api.call(root, "account retention", "account", ada, "period", "PT0S").ok();
         assertSays(browser.post(button), "no longer kept");
-    }
-
-    @Test
-    void tellsOfALargeLossOnceADay() throws IOException {
-        String bob = newAccount();
-        String eve = newAccount();
-        for (String it : List.of(ada, bob, eve)) {
-            fill(it, "Lists", 20);
-        }
-        fill(ada, "Other", 20);
-        on(1, eve, "SELECT Lists", "MOVE 1:* Archive");
-        empty(1, ada, "Lists");
-        advance(Duration.ofSeconds(61));
-        eventually(() -> count(ada, "INBOX") == 1);
-        String notice = on(1, ada, "SELECT INBOX", "FETCH 1 BINARY[1]");
-        assertTrue(notice.contains("20 messages of the folder \"Lists\""), notice);
-        assertSays(
-                browser.get(notice.replaceFirst("(?s).*https://mail.example(\\S+).*", "$1")),
-                "20 messages deleted from Lists",
-                "Lists no. 20");
-
-        empty(1, ada, "Other");
-        advance(Duration.ofSeconds(61));
-        on(1, bob, "RENAME Lists Trash/Lists");
-        advance(Duration.ofSeconds(61));
-        eventually(() -> count(bob, "INBOX") == 1);
-        assertEquals(List.of(1, 0), List.of(count(ada, "INBOX"), count(eve, "INBOX")));
     }
 
     @Test
