@@ -11,7 +11,8 @@
 @param boolean isShown
 !{var sentences = new Sentences(t);}
 !{var id = v.form().entered("row");}
-!{var mayTick = v.may(UndoRow.class) && page.rows().stream().anyMatch(it -> !it.undone() && it.kind() != TimelineRow.Kind.MAILBOX_RENAMED);}
+!{var mayTick = v.may(UndoRow.class) && page.rows().stream().anyMatch(it -> it.offered() != TimelineRow.Offer.NONE && it.kind() != TimelineRow.Kind.MAILBOX_RENAMED);}
+!{var removes = page.rows().stream().anyMatch(it -> it.offered() == TimelineRow.Offer.ASK);}
 @template.part.page(v, title = "messages.title", content = @`
     <div class="card">
         <ul class="list-group list-group-flush">
@@ -30,7 +31,9 @@
     @endif
     <form class="card" method="post" action="${v.action("/timeline/undo", "row", id, "q", v.form().text("q"), "ticked", "yes")}">
         @if(mayTick && !page.messages().isEmpty())
-            <div class="card-header"><button class="btn btn-sm btn-primary">${t.text("timeline.undo-ticked")}</button></div>
+            <div class="card-header">
+                <button class="btn btn-sm ${removes ? "btn-link" : "btn-outline-primary"}">${t.text("timeline.undo-ticked")}</button>
+            </div>
         @endif
         <ul class="list-group list-group-flush">
             @for(var placed : page.messages())
@@ -43,7 +46,7 @@
                     <div class="details">
                         @if(it.from().isPresent())<span>${t.name(it.from().get())}</span>@endif
                         <span>${t.name(it.received())}</span>
-                        <span>${placed.now().isEmpty() ? t.say("timeline.nowhere") : t.say("timeline.now", placed.now())}</span>
+                        @if(!placed.now().isEmpty())<span>${t.say("timeline.now", placed.now())}</span>@endif
                         @if(page.rows().getFirst().owner().isEmpty())
                             <a href="${v.link("/timeline/story", "message", it.emailId())}">${t.text("timeline.story")}</a>
                         @endif

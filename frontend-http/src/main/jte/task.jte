@@ -7,6 +7,7 @@
 @import io.culver.node.past.Recovery
 @import io.culver.node.past.ShowTimeline
 @import io.culver.node.past.UndoRow
+@import io.culver.node.task.ListTasks
 @import io.culver.node.task.Task
 @import io.culver.node.task.TaskState
 @import io.culver.node.transfer.ExportMail
@@ -20,9 +21,12 @@
 @param Imported imported = null
 @param ExportMail.Exported exported = null
 @param Failure failure = null
+@param TasksPage.NoRoom noRoom = null
 
 !{var started = t.say("task.started", task.created(), task.startedBy().map(t::name).orElse(t.say("task.operator")));}
-@template.part.page(v, title = TasksPage.title(t, task), lead = t.say("task.lead", String.valueOf(task.task()), started),
+<%-- Only staff have a use for the number. --%>
+!{var lead = v.administers(ListTasks.class) ? t.say("task.lead", String.valueOf(task.task()), started) : null;}
+@template.part.page(v, title = TasksPage.title(t, task), lead = lead,
     isRefreshed = !task.state().hasEnded(), content = @`
     @if(!task.state().hasEnded())
         <div class="card card-body">
@@ -39,6 +43,10 @@
                 @template.part.button(v, v.link("/tasks/cancel", "task", task.task()), "page.cancel")
             @endif
         </div>
+    @elseif(noRoom != null)
+        @template.part.shortages(v, noRoom.shortages())
+        <p>${t.text("task.no-room")}</p>
+        <p><a class="btn btn-primary" href="${Link.to("/timeline/row", "account", task.account(), "row", noRoom.row())}">${t.text("task.choose")}</a></p>
     @elseif(failure != null)
         @template.part.failure(v, failure)
         @if(task.done() > 0)<p>${t.say("task.partly", task.done(), task.total())}</p>@endif
@@ -47,15 +55,23 @@
     @elseif(recovery != null && recovery.mailboxes().isEmpty())
         <div class="alert alert-info" role="status">${recovery.kept() > 0 ? t.say("recovery.kept", recovery.kept()) : t.say("recovery.done.nothing")}</div>
     @elseif(recovery != null)
-        <div class="alert alert-success" role="status">
-            ${recovery.messages() == 0 ? t.say("recovery.done.changes") : t.say("recovery.done", recovery.messages())}
-        </div>
+        !{var removed = TasksPage.removed(recovery);}
+        @if(removed > 0)
+            <div class="alert alert-warning" role="status">${t.say("recovery.done.removed", removed)}</div>
+        @endif
+        @if(removed == 0 || recovery.messages() > 0)
+            <div class="alert alert-success" role="status">
+                ${recovery.messages() == 0 ? t.say("recovery.done.changes") : t.say("recovery.done", recovery.messages())}
+            </div>
+        @endif
+        @for(var it : recovery.copies())
+            <div class="alert alert-warning">${t.say("timeline.copies", it.messages(), it.mailbox(), it.owner())} ${t.text("recovery.copies")}</div>
+        @endfor
         <div class="card">
             @template.part.recovery(v, recovery)
-            @if(recovery.undo().isPresent() && task.account().isPresent() && v.may(UndoRow.class))
-                <div class="card-footer">
-                    @template.part.button(v, action = Link.to("/timeline/undo", "account", task.account(), "row", recovery.undo()),
-                        label = "timeline.undo-result", kind = "outline-primary")
+            @if(removed == 0 && recovery.undo().isPresent() && task.account().isPresent() && v.may(UndoRow.class))
+                <div class="card-footer small">
+                    <a class="quiet" href="${Link.to("/timeline/undo", "account", task.account(), "row", recovery.undo())}">${t.text("timeline.undo-result")}</a>
                 </div>
             @endif
         </div>
@@ -75,6 +91,6 @@
         @endif
     @endif
     @if(task.state().hasEnded() && task.account().isPresent() && v.may(ShowTimeline.class) && v.otherAccount().or(v::ownAccount).isPresent())
-        <p><a href="${v.link("/timeline")}">${t.text("task.more-missing")}</a></p>
+        <p><a class="${recovery != null ? "btn btn-primary" : null}" href="${v.link("/timeline")}">${t.text("task.more-missing")}</a></p>
     @endif
 `)

@@ -53,11 +53,11 @@
         @endif
     </div>
 </header>
-<div class="frame mx-auto px-3 py-3 py-lg-4 d-lg-flex gap-4">
+<div class="frame mx-auto px-3 pt-2 pb-3 py-lg-4 d-lg-flex gap-4">
     @if(v.caller().isPresent())
         <nav class="menu" aria-label="${t.text("page.menu")}">
             <div class="d-none d-lg-block">@template.part.menu(v)</div>
-            <details class="d-lg-none card p-2">
+            <details class="d-lg-none card p-1 mb-3">
                 <summary class="px-2">${t.text("page.menu")}</summary>
                 <div class="mt-3">@template.part.menu(v)</div>
             </details>

@@ -1,6 +1,4 @@
 @import io.culver.http.console.frame.Visit
-@import io.culver.http.console.text.Words
-@import io.culver.model.QuotaResource
 @import io.culver.node.past.Recovery
 @param Visit v
 @param Recovery plan
@@ -12,13 +10,7 @@
 
 !{var t = v.words();}
 <%-- A preview, with the button that carries it out. --%>
-@for(var it : plan.shortages())
-    !{var isSize = it.resource() == QuotaResource.STORAGE;}
-    <div class="alert alert-warning" role="alert">
-        ${t.say(Words.key("recovery.shortage", it.resource()),
-            isSize ? t.size(it.needed()) : t.number(it.needed()), isSize ? t.size(it.free()) : t.number(it.free()))}
-    </div>
-@endfor
+@template.part.shortages(v, plan.shortages())
 <section class="card">
     <div class="card-header">
         <h2>${plan.mailboxes().isEmpty() ? t.say("recovery.nothing")

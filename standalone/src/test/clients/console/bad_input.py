@@ -22,9 +22,9 @@ def orders(trial):
 
 def no_room(_, you):
     you.press("Undo: 5")
-    you.reads("The account has no room for this mail. Nothing was changed.")
+    you.reads("The account has no room for this: it needs", "are free", "Nothing was changed.")
     you.inspect()
-    you.press("Back to the timeline")
+    you.press("Choose which come back")
     you.reads("5 messages deleted from Orders")
 
 
@@ -38,7 +38,7 @@ def being_moved(_, you):
 
 def ended_in_another_tab(trial, you):
     you.log_in(BOB)
-    you.press("Choose: 5")
+    you.press("Show messages: 5")
 
     def log_out():
         you.go(SECURE)
@@ -55,7 +55,7 @@ def ended_in_another_tab(trial, you):
 def another_site(trial, you):
     """Another port of the same host is the same site, so the browser sends its cookie."""
     you.log_in(BOB)
-    you.press("Choose: 5")
+    you.press("Show messages: 5")
     change = you.run("return document.querySelector('main form[method=post]').action")
     page = f"""<!DOCTYPE html><title>Another site</title>
         <main><form method="post" action="{change}"><button>Win a prize</button></form></main>
@@ -98,11 +98,11 @@ def two_people_without_script(trial, you):
     """Bob and support have the same row open."""
     you.devtools("Emulation.setScriptExecutionDisabled", value=True)
     you.go(SECURE + "/missing")
-    you.press("Choose: 5")
+    you.press("Show messages: 5")
 
     def support():
         you.go(f"{PLAIN}/missing?account={BOB}")
-        you.press("Choose: 5")
+        you.press("Show messages: 5")
         you.press("Undo: 5")
         you.reads("5 messages are back")
 
@@ -122,7 +122,7 @@ def stays_text(you, *texts):
 def markup_of_a_user(_, you):
     you.log_in(os.environ["CONSOLE_MARKUP_USER"])
     stays_text(you, f"deleted from {SHOWN}", "'><i id=injected>&amp; (127")
-    you.press("Choose")
+    you.press("Show messages")
     stays_text(you, SHOWN, "next line")
     you.inspect()
     you.press("Undo for the ticked")

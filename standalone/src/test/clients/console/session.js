@@ -28,7 +28,8 @@ globalThis.session = {
 
     noted: key => sessionStorage.getItem(key),
 
-    sentForms: () => Object.keys(sessionStorage).filter(key => sessionStorage[key] === 'sent'),
+    /** Without searches: their pages count only once axe has checked them. */
+    sentForms: () => Object.keys(sessionStorage).filter(key => key.startsWith('POST ')),
 
     /** What is wrong with a page, apart from what axe finds. */
     faults: () => [

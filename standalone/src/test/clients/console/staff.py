@@ -29,6 +29,7 @@ def support_without_consent(trial, you):
     you.lacks("Invoice 1", "Harbour")
     messages = you.address()
     you.press("Get mail back")
+    you.unfold("Search and filter")
     you.fill(q="<Invoice-7@example.net>")
     you.press("Search")
     you.reads("Deleted from Invoices", "by Pocket Mail")

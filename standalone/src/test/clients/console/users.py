@@ -44,11 +44,13 @@ def bring_back_by_keyboard(trial, you):
         minutes = you.run("return (Date.now() - Date.parse([...document.querySelectorAll('main time')].at(-1).dateTime)) / 60000")
         true(60 <= minutes < 75, f"the loss was an hour ago, not {minutes} minutes")
         you.inspect("timeline", "timeline-phone")
+        with you.on_a_phone():
+            you.sees_the_first_row()
         you.tab_to("Skip to the content")
         you.type(ENTER)
-        you.tab_to("Choose: 212")
+        you.tab_to("Show messages: 212")
         you.enter()
-        you.reads("now in none of the folders", "Invoice 1001", "Harbour Works")
+        you.reads("Invoice 1001", "Harbour Works")
         you.inspect("row", "row-phone")
         wait_until(lambda: thunderbird.idles("Invoices"), "Thunderbird is in IDLE")
         equal(0, thunderbird.count(), "the messages in Thunderbird before the undo")
@@ -57,6 +59,13 @@ def bring_back_by_keyboard(trial, you):
         you.reads("212 messages are back")
         wait_until(lambda: thunderbird.count() == 212, "Thunderbird shows them unasked")
         you.inspect("brought-back")
+        you.press("Back to the list")
+        you.reads("212 messages brought back")
+        you.inspect("undone")
+        you.press("Delete them again")
+        you.reads("212 messages will be deleted")
+        you.inspect("take-back")
+        you.press("Cancel")
         thunderbird.remove("Invoice 1001")
         invoices = Observer(server, "Invoices")
         wait_until(lambda: invoices.status("", "MESSAGES") == 211, "Thunderbird has deleted a message")
@@ -73,6 +82,7 @@ def bring_back_by_keyboard(trial, you):
 
 def undo_a_phone(trial, you):
     you.press("Get mail back")
+    you.unfold("Search and filter")
     you.fill(device=you.run("return [...document.querySelectorAll('#device option')].find(it => it.text.startsWith('Pocket')).value"))
     you.press("Search")
     you.reads("212 messages deleted", "now: 12 in Trash, 2 in Projects")
@@ -88,6 +98,7 @@ def undo_a_phone(trial, you):
 
 def look_into_the_past(_, you):
     you.press("Get mail back")
+    you.unfold("Search and filter")
     you.fill(q="invoice 1007")
     you.press("Search")
     you.press("Invoice 1007")
@@ -155,6 +166,7 @@ def choose_german_and_dark(_, you):
     you.reads("212 Nachrichten aus Invoices gelöscht", "Zeitzone: Asia/Tokyo")
     equal(["de", "dark"], you.run("const { lang, dataset } = document.documentElement; return [lang, dataset.bsTheme]"), "the page")
     with you.on_a_phone():
+        you.sees_the_first_row()
         for link in you.run("return [...document.querySelectorAll('nav details a')].map(it => it.href)"):
             you.go(link)
             equal([], you.faults(), f"the faults of {link} with its longer German words")

@@ -20,6 +20,8 @@ PLAIN = f"http://localhost:{PORT}"
 PASSWORD = os.environ["CONSOLE_PASSWORD"]
 PICTURES = Path(os.environ["CONSOLE_PICTURES"])
 DESKTOP, PHONE = 1000, 360
+FIRST_SCREEN = 550
+"""The height that a small phone has for a page, between the bars of its browser."""
 TAB, ENTER = "\ue004", "\ue007"
 MOST_TABS = 60
 ELEMENT = "element-6066-11e4-a52e-4f735466cecf"
@@ -165,6 +167,11 @@ class Visitor(Browser):
             equal([], self.violations(theme), f"the faults of {self.address()}, {theme}")
             if name:
                 self._photograph(name, width)
+
+    def sees_the_first_row(self):
+        """The timeline's first row needs no scrolling, nor does its button."""
+        end = self.run("return document.querySelector('main .entry').getBoundingClientRect().bottom + scrollY")
+        true(end <= FIRST_SCREEN, f"the first row ends at {end} pixels, below the first screen")
 
     @contextmanager
     def on_a_phone(self):

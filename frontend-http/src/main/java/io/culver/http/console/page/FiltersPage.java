@@ -44,6 +44,14 @@ final class FiltersPage {
         if (isStored && form.has("discard")) {
             throw Failure.of(400, "filters.discards-too").refusal();
         }
+        // The question's page cannot pass a password on, and entering one confirms enough.
+        return form.has("discard") && form.proof().isEmpty()
+                ? Confirmation.before("discard", "value", FiltersPage::store).answer(visit)
+                : store(visit);
+    }
+
+    private static Response store(Visit visit) {
+        Form form = visit.form();
         var _ =
                 visit.run(
                         new AddRule(
@@ -51,7 +59,7 @@ final class FiltersPage {
                                 form.required("field", Rule.Part.class),
                                 form.required("match", Rule.Match.class),
                                 form.requiredTyped("value", it -> it),
-                                folder,
+                                form.optional("fileInto", MailboxName.class),
                                 form.has("markRead"),
                                 form.has("flag"),
                                 form.has("discard"),

@@ -9,7 +9,6 @@ import io.culver.node.access.Access;
 import io.culver.node.api.PrivateText;
 import io.culver.node.past.ChangeAuthor;
 import io.culver.node.past.HistoryChange;
-import io.culver.node.past.TimelineRow;
 import io.culver.node.trail.AccessTrail;
 import java.util.List;
 import java.util.Locale;
@@ -78,28 +77,6 @@ public record Sentences(Words words) {
                                 + by.address().map(address -> " (" + address + ")").orElse(""))
                 .or(() -> by.name().map(LoginName::value))
                 .orElse(words.text(by.guest() ? "by.somebody" : "timeline.server"));
-    }
-
-    public Content row(TimelineRow row) {
-        Content mailbox =
-                row.owner()
-                        .map(it -> words.say("sharing.of", row.mailbox(), it))
-                        .orElse(words.name(row.mailbox()));
-        return row.flags()
-                .map(it ->
-                        words.say(
-                                Words.key("history.flags", it.mode()),
-                                row.messages(),
-                                mailbox,
-                                flags(it.names())))
-                .orElseGet(() ->
-                        words.say(
-                                Words.key("timeline.row", row.kind()),
-                                row.messages(),
-                                mailbox,
-                                row.target()
-                                        .map(words::name)
-                                        .orElse(words.say("timeline.elsewhere"))));
     }
 
     public Content change(AccessTrail.Step step) {

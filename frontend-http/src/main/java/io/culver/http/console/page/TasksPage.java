@@ -6,6 +6,7 @@ import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
 import io.culver.http.console.text.Words;
 import io.culver.http.web.Response;
+import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.node.account.AddAccounts;
 import io.culver.node.account.FileOutcome;
@@ -14,6 +15,8 @@ import io.culver.node.api.RecordJson;
 import io.culver.node.api.StoredFile;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.past.Recovery;
+import io.culver.node.past.RowId;
+import io.culver.node.past.UndoRow;
 import io.culver.node.task.AwaitTask;
 import io.culver.node.task.CancelTask;
 import io.culver.node.task.ListTasks;
@@ -33,16 +36,20 @@ public final class TasksPage {
     /** What the page reads of a task's arguments. */
     public record Arguments(boolean preview) {}
 
+    /** An undo that does not fit into the quota. */
+    public record NoRoom(RowId row, List<Recovery.Shortage> shortages) {}
+
     /** Work that ends within this time shows no progress, only its result. */
     private static final int QUICK_SECONDS = 1;
 
+    private static final String UNDO_ROW = "timeline undo";
     private static final Set<String> RECOVERIES =
             Set.of(
                     "account bring-back",
                     "account restore",
                     "account undo",
                     "message undelete",
-                    "timeline undo");
+                    UNDO_ROW);
     private static final String ADD_ACCOUNTS = "account add";
 
     static final List<Route> ROUTES =
@@ -110,6 +117,7 @@ public final class TasksPage {
         added(task).ifPresent(it -> values.put("added", it));
         if (task.state() == TaskState.FAILED) {
             values.put("failure", failure(visit, task));
+            noRoom(visit, task).ifPresent(it -> values.put("noRoom", it));
         }
         return visit.show("task", values);
     }
@@ -117,17 +125,43 @@ public final class TasksPage {
     /** The usual texts say that nothing was changed. */
     private static Failure failure(Visit visit, Task task) {
         String reason = task.reason().orElse("");
-        return task.done() > 0
-                ? Failure.of(500, "task.stopped").withDetail(reason)
-                : task.error()
-                        .map(it ->
-                                visit.explain(
-                                        it,
-                                        reason,
-                                        task.operation().equals("timeline undo")
-                                                ? "/timeline/row"
-                                                : "/tasks/show"))
+        if (task.done() > 0) {
+            return Failure.of(500, "task.stopped").withDetail(reason);
+        }
+        String path = task.operation().equals(UNDO_ROW) ? "/timeline/row" : "/tasks/show";
+        Failure failure =
+                task.error()
+                        .map(it -> visit.explain(it, reason, path))
                         .orElse(Failure.of(500, "error.fault"));
+        return isOverQuota(task) ? failure.withDetail(reason) : failure;
+    }
+
+    private static boolean isOverQuota(Task task) {
+        return task.error().equals(Optional.of(MailError.OVER_QUOTA));
+    }
+
+    /** A task has the amounts only in an English sentence. A preview has them as numbers. */
+    private static Optional<NoRoom> noRoom(Visit visit, Task task) {
+        if (!task.operation().equals(UNDO_ROW)
+                || !isOverQuota(task)
+                || task.done() > 0
+                || task.arguments().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            UndoRow undo = RecordJson.readResult(UndoRow.class, task.arguments().get().text());
+            var preview =
+                    new UndoRow(undo.account(), undo.row(), undo.text(), undo.emailIds(), true);
+            return Optional.of(new NoRoom(undo.row(), visit.run(preview).shortages()))
+                    .filter(it -> !it.shortages.isEmpty());
+        } catch (MailException _) {
+            return Optional.empty(); // the page shows that sentence
+        }
+    }
+
+    /** The number of messages that a recovery removes. */
+    public static long removed(Recovery recovery) {
+        return recovery.mailboxes().stream().mapToLong(Recovery.Mailbox::removed).sum();
     }
 
     private static Optional<AddAccounts.Added> added(Task task) {

@@ -4,9 +4,11 @@ import io.culver.http.console.frame.Failure;
 import io.culver.http.console.frame.Form;
 import io.culver.http.console.frame.Route;
 import io.culver.http.console.frame.Visit;
+import io.culver.http.console.text.Words;
 import io.culver.http.web.Response;
 import io.culver.model.EmailId;
 import io.culver.model.LoginName;
+import io.culver.model.MailException;
 import io.culver.model.MailboxName;
 import io.culver.node.account.ShowAccount;
 import io.culver.node.past.FindMessages;
@@ -15,17 +17,17 @@ import io.culver.node.past.RowId;
 import io.culver.node.past.ShowRow;
 import io.culver.node.past.ShowStory;
 import io.culver.node.past.ShowTimeline;
+import io.culver.node.past.TimelineRow;
 import io.culver.node.past.UndoRow;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/**
- * What has left its place, and the way back. Undo asks nothing first, as its result can be undone,
- * too.
- */
+/** What has left its place, and the way back. An undo asks first only if it can remove mail. */
 final class TimelinePage {
     /** With its angle brackets, which tell it from a sender's address. */
     private static final Pattern MESSAGE_ID = Pattern.compile("<[^<>\\s]+>");
@@ -38,6 +40,7 @@ final class TimelinePage {
                     Route.get("/timeline/row", TimelinePage::row),
                     Route.get("/timeline/story", TimelinePage::story),
                     Route.get("/timeline/undelivered", TimelinePage::undelivered),
+                    Route.get("/timeline/undo", TimelinePage::ask),
                     Route.post("/timeline/undo", TimelinePage::undo, TimelinePage::row));
 
     private TimelinePage() {}
@@ -51,8 +54,7 @@ final class TimelinePage {
             return Response.seeOther(visit.link("/timeline/story", "q", text));
         }
         Map<String, Object> values = new HashMap<>();
-        values.put(
-                "page",
+        ShowTimeline.Page page =
                 visit.run(
                         new ShowTimeline(
                                 account,
@@ -61,7 +63,9 @@ final class TimelinePage {
                                 form.text("device"),
                                 form.optional("owner", LoginName.class),
                                 form.text("after"),
-                                SIZE)));
+                                SIZE));
+        values.put("page", page);
+        values.put("days", byDay(page.rows(), visit.words()));
         values.put("kept", visit.run(new ShowAccount(account)).retention());
         values.put("isShown", isShown);
         if (text.isPresent() && !form.has("after")) {
@@ -72,6 +76,15 @@ final class TimelinePage {
                             .messages());
         }
         return visit.show("timeline", values);
+    }
+
+    private static Map<String, List<TimelineRow>> byDay(List<TimelineRow> rows, Words words) {
+        return rows.stream()
+                .collect(
+                        Collectors.groupingBy(
+                                it -> words.heading(it.time()),
+                                LinkedHashMap::new,
+                                Collectors.toList()));
     }
 
     private static boolean isMessageId(Optional<String> text, boolean showsSubjects) {
@@ -96,19 +109,36 @@ final class TimelinePage {
     }
 
     private static Response undo(Visit visit) {
+        UndoRow undo = operation(visit, false);
+        return undo.row().mayRemove() && !visit.form().has("confirmed")
+                ? ask(visit)
+                : TasksPage.start(visit, undo);
+    }
+
+    /** Shows what an undo would do. */
+    private static Response ask(Visit visit) {
+        UndoRow preview = operation(visit, true);
+        try {
+            return visit.show("take-back", Map.of("undo", preview, "plan", visit.run(preview)));
+        } catch (MailException refusal) {
+            throw visit.explain(
+                            refusal.error(), String.valueOf(refusal.getMessage()), "/timeline/row")
+                    .refusal();
+        }
+    }
+
+    private static UndoRow operation(Visit visit, boolean isPreview) {
         Form form = visit.form();
         List<EmailId> ticked = form.all("message", EmailId.class);
         if (form.has("ticked") && ticked.isEmpty()) {
             throw Failure.of(400, "error.none-ticked").refusal();
         }
-        return TasksPage.start(
-                visit,
-                new UndoRow(
-                        visit.account(),
-                        form.required("row", RowId.class),
-                        form.text("q").filter(_ -> ticked.isEmpty()),
-                        ticked,
-                        false));
+        return new UndoRow(
+                visit.account(),
+                form.required("row", RowId.class),
+                form.text("q").filter(_ -> ticked.isEmpty()),
+                ticked,
+                isPreview);
     }
 
     private static Response story(Visit visit) {

@@ -122,6 +122,22 @@ public record Words(Language language, ZoneId zone, Instant now) {
         return DateTimeFormatter.ofPattern(text(pattern), locale()).format(local);
     }
 
+    /** The heading of a day, such as "Today" or "Monday, 4 May 2026". */
+    public String heading(Instant at) {
+        LocalDate day = LocalDate.ofInstant(at, zone);
+        long age = ChronoUnit.DAYS.between(day, LocalDate.ofInstant(now, zone));
+        String pattern =
+                age == 0
+                        ? "time.heading.today"
+                        : age == 1 ? "time.heading.yesterday" : "time.heading.other";
+        return DateTimeFormatter.ofPattern(text(pattern), locale()).format(day);
+    }
+
+    /** The time of day, for lines below a {@link #heading}. */
+    public String clock(Instant at) {
+        return DateTimeFormatter.ofPattern(text("time.clock"), locale()).format(at.atZone(zone));
+    }
+
     /** For times that may be an hour too early, such as the last login. */
     public String day(Instant at) {
         return DateTimeFormatter.ofPattern(text("time.day"), locale()).format(at.atZone(zone));

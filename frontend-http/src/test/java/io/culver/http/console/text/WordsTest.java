@@ -53,4 +53,16 @@ class WordsTest {
         assertEquals("gestern 23:30", german.time(earlier));
         assertEquals("28. März 2026, 22:30", german.time(earlier.minusSeconds(86_400)));
     }
+
+    @Test
+    void daysBeginInTheReadersZone() {
+        var tokyo =
+                new Words(
+                        Language.ALL.getFirst(),
+                        ZoneId.of("Asia/Tokyo"),
+                        Instant.parse("2026-05-06T03:00:00Z"));
+        assertEquals("Today", tokyo.heading(Instant.parse("2026-05-05T15:00:00Z")));
+        assertEquals("Yesterday", tokyo.heading(Instant.parse("2026-05-05T14:59:00Z")));
+        assertEquals("Monday, 4 May 2026", tokyo.heading(Instant.parse("2026-05-04T14:59:00Z")));
+    }
 }
