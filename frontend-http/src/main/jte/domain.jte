@@ -15,6 +15,7 @@
 
 !{var domain = shown.domain();}
 @template.part.page(v, title = "domains.name", lead = t.name(domain.domain()), content = @`
+    @if(domain.suspended())@template.part.suspension(v, domain)@endif
     <div class="card">
         <dl class="facts card-body">
             @if(domain.displayName().isPresent())
@@ -75,5 +76,6 @@
         `)
         @template.part.support(v, domain.domain(), support)
         @template.part.brand(v, domain.domain(), shown.brand())
+        @if(!domain.suspended())@template.part.suspension(v, domain)@endif
     @endif
 `)

@@ -15,6 +15,7 @@
                 <li class="list-group-item entry">
                     <div>
                         <a href="${Link.to("/domains/show", "domain", it.domain())}">${t.name(it.domain())}</a>
+                        @if(it.suspended())<span class="badge text-bg-warning">${t.text("suspension.mark")}</span>@endif
                         <div class="details">${it.displayName().map(t::name).orElse(null)}</div>
                     </div>
                     <div class="usage">

@@ -2,13 +2,16 @@
 @import io.culver.http.console.frame.Visit
 @import io.culver.http.console.text.Words
 @import io.culver.model.GroupName
+@import io.culver.model.LoginName
 @import io.culver.node.group.AddToGroup
 @import io.culver.node.group.ListGroups
 @import io.culver.node.group.RemoveFromGroup
+@import java.util.List
 @import java.util.Optional
 @param Visit v
 @param Words t
 @param Optional<GroupName> group
+@param List<LoginName> addresses
 @param ListGroups.Page page
 @template.part.page(v, title = "groups.title", lead = group.map(it -> t.say("groups.users", it)).orElse(t.say("groups.lead")), content = @`
     <div class="card">
@@ -30,4 +33,5 @@
             </form>
         `)
     @endif
+    @if(group.isPresent())@template.part.addresses(v, group.get(), addresses)@endif
 `)

@@ -6,6 +6,7 @@
 !{var t = v.words();}
 <div id="failure" class="alert alert-danger" role="alert">
     ${t.text(failure.key())}
+    @template.part.taken(v, failure)
     @if(failure.detail().isPresent())
         <div class="small mt-1">${t.text("error.detail")} <span lang="en">${t.name(failure.detail().get())}</span></div>
     @endif

@@ -85,7 +85,13 @@ def use_the_table(_, you):
     you.press("Groups")
     you.fill(name="sales@example.org", user="bob@example.org")
     you.press("Add")
+    you.fill(address="bob@example.org")
+    you.press("Use this address")
+    you.reads("has this address")
+    you.fill(address="orders@example.org")
+    you.press("Use this address")
     you.inspect("groups")
+    you.confirm("Remove: orders")
     you.press("Remove: bob")
     you.reads("There are none")
 

@@ -141,6 +141,10 @@ def administer(_, you):
     you.press("Domains")
     you.inspect("domains")
     you.press("example.com")
+    you.confirm("Suspend this domain")
+    you.reads("This domain is suspended")
+    you.inspect()
+    you.press("Resume this domain")
     you.confirm("Remove these settings")
     you.lacks("example.com")
 

@@ -19,6 +19,7 @@ import io.culver.accounts.grpc.AdmissionGrpcService;
 import io.culver.accounts.grpc.DirectoryGrpcService;
 import io.culver.accounts.grpc.SubmissionGrpcService;
 import io.culver.accounts.history.LoginHistory;
+import io.culver.accounts.hosting.DomainCaches;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.hosting.StandardQuotas;
 import io.culver.accounts.limits.AccountLimits;
@@ -37,6 +38,7 @@ import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.model.AccountId;
+import io.culver.model.login.SessionEndReason;
 import io.culver.storage.codec.SealingKeys;
 import io.grpc.BindableService;
 import java.time.Clock;
@@ -61,6 +63,7 @@ public final class AccountService implements AutoCloseable {
 
     private final AccountStore store;
     private final HostedDomains domains;
+    private final DomainCaches caches;
     private final Passwords passwords;
     private final Accounts accounts;
     private final Grants grants;
@@ -114,14 +117,14 @@ public final class AccountService implements AutoCloseable {
         grants = new Grants(grantRecords, clock, random);
         revoked = new RevokedLogins(grants, node.sessions());
         credentials = new CredentialRepository(store.credentials());
-        accounts.onAccessChange(this::accessChanged);
         appPasswords =
                 new AppPasswords(credentials, node.threads(), revoked::revoked, clock, random);
         secondFactors = new SecondFactors(credentials, revoked::revoked, clock, random);
         actingUsers = new ActingUsers(credentials, revoked::revoked);
         ScramLogins scram = scram(config.scram(), node);
         throttle = new Throttle(node.otherNodes(), clock, random, node.meters());
-        recipients = new Recipients(store, accounts, forms, identities, clock);
+        caches = caches(node);
+        recipients = new Recipients(store, accounts, forms, identities, caches, clock);
         var external = new ExternalLogins(identities, store.directory(), accounts);
         var byPassword =
                 new PasswordLogins(
@@ -143,6 +146,22 @@ public final class AccountService implements AutoCloseable {
                         new AdmissionGrpcService(throttle),
                         new SubmissionGrpcService(throttle, authenticator, logins),
                         directory(node, mail));
+        connect();
+    }
+
+    private void connect() {
+        accounts.onAccessChange(this::accessChanged);
+        accounts.names().guard(caches.addresses()::requireFree);
+        authenticator.refuse(caches::isSuspended);
+        grants.refuse(caches::isSuspended);
+    }
+
+    private DomainCaches caches(AccountEnvironment node) {
+        return new DomainCaches(
+                store.registry(),
+                forms,
+                it -> node.sessions().end(it, SessionEndReason.ACCOUNT_DISABLED),
+                node.clock());
     }
 
     private void accessChanged(AccountId account, AccessChange change) {
@@ -220,6 +239,10 @@ public final class AccountService implements AutoCloseable {
         return domains;
     }
 
+    public DomainCaches caches() {
+        return caches;
+    }
+
     public LoginsByAccountId names() {
         return names;
     }
@@ -285,6 +308,11 @@ public final class AccountService implements AutoCloseable {
                         DomainLimits.QUOTA_CHECK,
                         DomainLimits.QUOTA_CHECK,
                         quotas::check),
+                new Periodic(
+                        "domain-changes",
+                        DomainLimits.CHANGE_CHECK,
+                        DomainLimits.CHANGE_CHECK,
+                        caches::check),
                 new Periodic(
                         "grants",
                         AccountLimits.FIRST_CLEANUP,

@@ -84,9 +84,10 @@ class CatalogueTest {
     void shipsWhatTheLastReleaseShips() {
         for (Section section : CATALOGUE.sections()) {
             String name = example(section);
-            // Written only by a site that was promoted without nodes of 0.4, which no standby of
-            // 0.4 follows.
-            boolean isGuarded = name.startsWith("site-changed ");
+            // Written only by a site without nodes of 0.4, which no standby of 0.4 follows.
+            boolean isGuarded =
+                    name.matches(
+                            "(site-changed|group-addresses|addresses-of) .*|suspended-domains|domain-changes");
             assertEquals(
                     isGuarded || SHIPPED_BY_0_4.matcher(name).matches(),
                     CATALOGUE.isShipped(name),

@@ -12,6 +12,7 @@ import io.culver.model.Release;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -23,6 +24,8 @@ public final class AccountNames {
 
     private final BiConsumer<Release, String> requireUpgraded;
 
+    private volatile Consumer<LoginName> requireFree = _ -> {};
+
     /** For those who add no alias. */
     AccountNames(AccountDirectory directory) {
         this(directory, (_, _) -> {});
@@ -31,6 +34,11 @@ public final class AccountNames {
     AccountNames(AccountDirectory directory, BiConsumer<Release, String> requireUpgraded) {
         this.requireUpgraded = requireUpgraded;
         this.directory = directory;
+    }
+
+    /** Sets what refuses a name that an operator gives, although no account has it. */
+    public void guard(Consumer<LoginName> guard) {
+        requireFree = guard;
     }
 
     public DirectoryEntry entry(LoginName name) {
@@ -49,7 +57,7 @@ public final class AccountNames {
      * @param keepsOld whether the old name becomes an alias
      */
     public void rename(LoginName login, LoginName next, boolean keepsOld) {
-        NewNames.checkChosenLogin(next);
+        checkNewLogin(next);
         var _ =
                 change(
                         login,
@@ -83,8 +91,14 @@ public final class AccountNames {
                         });
     }
 
+    void checkNewLogin(LoginName login) {
+        NewNames.checkChosenLogin(login);
+        requireFree.accept(login);
+    }
+
     void checkNewAlias(LoginName alias) {
         NewNames.checkAlias(alias);
+        requireFree.accept(alias);
         if (NewNames.isCatchAll(alias)) {
             requireUpgraded.accept(Release.V0_4, "A catch-all");
         }

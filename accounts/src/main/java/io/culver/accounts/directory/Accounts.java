@@ -205,7 +205,7 @@ public final class Accounts {
     }
 
     private void checkNames(NewAccount account) {
-        NewNames.checkChosenLogin(account.login());
+        names.checkNewLogin(account.login());
         account.aliases().forEach(names::checkNewAlias);
         AccountNames.checkAliases(account.aliases());
         for (LoginName alias : account.aliases()) {

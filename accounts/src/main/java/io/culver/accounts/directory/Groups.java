@@ -300,8 +300,13 @@ public final class Groups {
 
     /** The accounts of the users in a group, with their login names. */
     public Map<AccountId, LoginName> accounts(GroupName group) {
+        return accounts(group, Integer.MAX_VALUE);
+    }
+
+    /** The same, but only up to {@code limit} for each spelling. */
+    public Map<AccountId, LoginName> accounts(GroupName group, int limit) {
         return records
-                .owners(group.spellings().stream().map(Groups::usersOf).toList(), Integer.MAX_VALUE)
+                .owners(group.spellings().stream().map(Groups::usersOf).toList(), limit)
                 .stream()
                 .collect(
                         Collectors.toMap(

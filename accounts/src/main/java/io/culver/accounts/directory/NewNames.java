@@ -69,6 +69,16 @@ public final class NewNames {
         checkAddress(alias);
     }
 
+    /** Checks the address of a group. */
+    public static void checkGroupAddress(LoginName address) {
+        checkAlias(address);
+        if (address.value().indexOf('@') <= 0 || address.value().contains("+")) {
+            throw new MailException(
+                    MailError.INVALID,
+                    "The address of a group has a name without a plus sign, and a domain, such as info@example.org");
+        }
+    }
+
     /** Whether it is a domain with an at sign before it. */
     static boolean isCatchAll(LoginName name) {
         return name.value().lastIndexOf('@') == 0;

@@ -4,10 +4,12 @@ import io.culver.accounts.source.IdentitySources;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.AccountStore;
 import io.culver.accounts.store.DirectoryEntry;
+import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.time.Clock;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -28,14 +30,31 @@ public final class Recipients {
     private final NameForms forms;
     private final IdentitySources sources;
     private final RecipientLookups lookups;
+    private final GroupMembers members;
+    private final Routes routes;
     private volatile BooleanSupplier mayLackAccounts = () -> false;
+
+    /** What decides about an address besides the accounts. */
+    public interface Routes {
+        /** The group that has this address. */
+        Optional<GroupName> group(LoginName address);
+
+        /** The same, usually without a read. May miss an address of the last seconds. */
+        Optional<GroupName> groupQuickly(LoginName address);
+
+        /** Whether the domain of this name is suspended. Reads nothing. */
+        boolean isSuspended(LoginName name);
+    }
 
     public Recipients(
             AccountStore store,
             Accounts accounts,
             NameForms forms,
             IdentitySources sources,
+            Routes routes,
             Clock clock) {
+        this.routes = routes;
+        this.members = new GroupMembers(store.directory(), accounts.groups(), forms);
         this.directory = store.directory();
         this.deleted = new DeletedNames(store);
         this.accounts = accounts;
@@ -63,12 +82,52 @@ public final class Recipients {
      * then.
      */
     public Optional<Recipient> find(LoginName address) {
+        return find(address, true);
+    }
+
+    /**
+     * As {@link #find(LoginName)}.
+     *
+     * @param isForDelivery then a group's address fails with {@code LIMIT}, so that its mail waits
+     *     until the MTA expands it
+     */
+    public Optional<Recipient> find(LoginName address, boolean isForDelivery) {
         if (NewNames.isCatchAll(address)) {
             return Optional.empty();
         }
-        return find(address, directory::findQuickly)
-                .or(() -> sources.users().flatMap(users -> lookUp(address, users)))
-                .or(() -> catchAll(address));
+        Optional<Recipient> named = find(address, directory::findQuickly);
+        if (named.isPresent()) {
+            return named;
+        }
+        Optional<GroupName> group = routes.group(withoutDetail(address).orElse(address));
+        if (group.isEmpty()) {
+            return sources.users()
+                    .flatMap(users -> lookUp(address, users))
+                    .or(() -> catchAll(address));
+        }
+        if (isForDelivery && !members.addresses(group.get(), address).isEmpty()) {
+            throw new MailException(
+                    MailError.LIMIT,
+                    "The MTA has not expanded this address of a group; it needs the table groups");
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * The addresses of the users who get the mail for a group's address; none for any other
+     * address. The name of an account is never expanded, so no result leads to a further one. Fails
+     * with {@code LIMIT} if the mail must wait.
+     */
+    public List<LoginName> expand(LoginName address) {
+        return routes.groupQuickly(withoutDetail(address).orElse(address))
+                .filter(_ -> find(address, directory::findQuickly).isEmpty())
+                .map(group -> members.addresses(group, address))
+                .orElse(List.of());
+    }
+
+    /** Whether mail must wait, because the domain of the address or of its account is suspended. */
+    public boolean isSuspended(LoginName address, Recipient recipient) {
+        return routes.isSuspended(address) || routes.isSuspended(recipient.user());
     }
 
     /** The mail of a deleted account was not meant for the catch-all, and its user may return. */

@@ -13,6 +13,7 @@ import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.Grants;
 import io.culver.accounts.throttle.Throttle;
 import io.culver.accounts.throttle.ThrottlePeers.EarlierNodeException;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -34,6 +35,8 @@ import io.culver.proto.mailbox.v1.AuthenticateResponse;
 import io.culver.proto.mailbox.v1.BeginScramRequest;
 import io.culver.proto.mailbox.v1.BeginScramResponse;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.ExpandGroupRequest;
+import io.culver.proto.mailbox.v1.ExpandGroupResponse;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.Grant;
@@ -189,10 +192,17 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
     @Override
     public void findRecipient(
             FindRecipientRequest request, StreamObserver<FindRecipientResponse> response) {
+        LoginName address = NameCodec.loginName(request.getAddress());
+        // Front ends up to 0.4 do not say why they ask.
+        boolean mayDeliver = request.getForDelivery() || !request.getForLookup();
         Recipient recipient =
                 recipients
-                        .find(NameCodec.loginName(request.getAddress()))
+                        .find(address, mayDeliver)
                         .orElseThrow(() -> recipients.unknown(request.getForDelivery()));
+        boolean isSuspended = recipients.isSuspended(address, recipient);
+        if (isSuspended && !request.getForLookup()) {
+            throw new MailException(MailError.LIMIT, "The domain is suspended; try again later");
+        }
         Unary.answer(
                 response,
                 FindRecipientResponse.newBuilder()
@@ -200,7 +210,18 @@ public final class DirectoryGrpcService extends DirectoryGrpc.DirectoryImplBase 
                         .setDetail(recipient.detail())
                         .setUser(recipient.isCatchAll() ? "" : recipient.user().value())
                         .setIsCatchAll(recipient.isCatchAll())
+                        .setIsSuspended(isSuspended)
                         .build());
+    }
+
+    @Override
+    public void expandGroup(
+            ExpandGroupRequest request, StreamObserver<ExpandGroupResponse> response) {
+        var members = ExpandGroupResponse.newBuilder();
+        recipients
+                .expand(NameCodec.loginName(request.getAddress()))
+                .forEach(it -> members.addAddresses(it.value()));
+        Unary.answer(response, members.build());
     }
 
     @Override

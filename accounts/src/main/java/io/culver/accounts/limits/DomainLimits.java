@@ -37,5 +37,14 @@ public final class DomainLimits {
     /** Accounts, and domains, whose standard quota a node caches: about 150 octets each. */
     public static final int CACHED_QUOTAS = 100_000;
 
+    /** Suspended domains: each node reads all of them after a change. */
+    public static final int SUSPENDED = 10_000;
+
+    /** How often a node checks for changes of suspensions, and for new addresses of groups. */
+    public static final Duration CHANGE_CHECK = Duration.ofSeconds(5);
+
+    /** How long a node caches these, in case another died before it announced its change. */
+    public static final Duration UNANNOUNCED = Duration.ofMinutes(10);
+
     private DomainLimits() {}
 }

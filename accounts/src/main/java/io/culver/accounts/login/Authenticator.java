@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Finds out who logs in. */
 public final class Authenticator {
@@ -33,6 +34,7 @@ public final class Authenticator {
     private final ActingUsers actingUsers;
     private volatile BiConsumer<AccountId, LoginName> actingListener = (_, _) -> {};
     private volatile BooleanSupplier isActingSuspended = () -> false;
+    private volatile Predicate<LoginName> isSuspended = _ -> false;
 
     public Authenticator(
             AccountDirectory directory,
@@ -55,6 +57,17 @@ public final class Authenticator {
     /** Sets when nobody may act for others. */
     public void suspendActingWhile(BooleanSupplier condition) {
         isActingSuspended = condition;
+    }
+
+    /** Sets which login names are in a suspended domain. */
+    public void refuse(Predicate<LoginName> suspended) {
+        isSuspended = suspended;
+    }
+
+    private void requireUnsuspended(LoginName user) {
+        if (isSuspended.test(user)) {
+            throw SignOnRefusal.DISABLED.because("its domain is suspended");
+        }
     }
 
     /** Absent unless browsers can log in at an OpenID provider. */
@@ -95,6 +108,7 @@ public final class Authenticator {
                     case Credential.SCRAM -> scram.end(credential);
                     default -> external.byMethod(credential);
                 };
+        requireUnsuspended(identity.user());
         return request.actingFor()
                 .map(other -> actFor(other, identity, request.client()))
                 .orElse(identity);
@@ -117,6 +131,7 @@ public final class Authenticator {
         if (entry.isEmpty()) {
             throw new MailException(MailError.AUTHENTICATION_FAILED, "Nobody to act for");
         }
+        requireUnsuspended(entry.get().login());
         Identity acting = identity.actingFor(identity(entry.get(), identity.credential()));
         new AuditLine(null)
                 .with("source.ip", client.address().getHostAddress())

@@ -8,6 +8,7 @@ import io.culver.accounts.store.GrantRecords;
 import io.culver.accounts.store.SessionEnd;
 import io.culver.model.AccountId;
 import io.culver.model.HeapShare;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -23,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,7 @@ public final class Grants {
     private final GrantKeys keys;
     private final SessionEnds sessionEnds;
     private final Clock clock;
+    private volatile Predicate<LoginName> isSuspended = _ -> false;
     private final Cache<Octets, Grant> checked =
             Caffeine.newBuilder().maximumSize(CHECKED).expireAfterWrite(VALIDITY).build();
 
@@ -105,12 +108,18 @@ public final class Grants {
     private Optional<Renewed> renew(Grant grant, SessionEnds.Read read) {
         Instant now = clock.instant();
         if (grant.identity().isExpired(now)
+                || isSuspended.test(grant.identity().user())
                 || read.ends().stream().anyMatch(it -> ends(it, grant))) {
             return Optional.empty();
         }
         Octets token = sign(grant.until(read.time().plus(VALIDITY)));
         return Optional.of(
                 new Renewed(token, Duration.between(now, read.time().plus(SessionEnds.AGE))));
+    }
+
+    /** Sets which login names are in a suspended domain. Their grants are not renewed. */
+    public void refuse(Predicate<LoginName> suspended) {
+        isSuspended = suspended;
     }
 
     /** Encrypts with the keys of these grants. */

@@ -81,6 +81,38 @@ public final class AccountSections {
                     new Bound("those of the domain", "those of its former holder"),
                     Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
 
+    public static final Section GROUP_ADDRESSES =
+            new Section(
+                    "group-addresses @DOMAIN",
+                    "address",
+                    "the name of the group that gets its mail",
+                    new Bound("5,000", "those that were removed"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section ADDRESSES_OF =
+            new Section(
+                    "addresses-of GROUP",
+                    "address",
+                    "none: the index of a group's addresses",
+                    new Bound("50", "those that were removed"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section SUSPENDED =
+            new Section(
+                    "suspended-domains",
+                    "domain",
+                    "none",
+                    new Bound("10,000", "those that were resumed"),
+                    Fate.ofDomain(SHIPPED, Erasure.byTopic("by `domain remove`")));
+
+    public static final Section CHANGES =
+            new Section(
+                    "domain-changes",
+                    "`suspensions`, `group-addresses`",
+                    "the number of their changes",
+                    Bound.readByName("2"),
+                    Fate.ofInstallation(SHIPPED, Erasure.NAMES_NOBODY));
+
     public static final Section NAMES_IN_USE =
             new Section(
                     "names",
@@ -107,6 +139,10 @@ public final class AccountSections {
                     QUOTAS,
                     GROUPS,
                     GROUPS_OF,
+                    GROUP_ADDRESSES,
+                    ADDRESSES_OF,
+                    SUSPENDED,
+                    CHANGES,
                     NAMES_IN_USE,
                     NAMES);
 

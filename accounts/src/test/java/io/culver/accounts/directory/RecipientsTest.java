@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.culver.accounts.hosting.DomainCaches;
 import io.culver.accounts.source.IdentitySources;
 import io.culver.model.AccountId;
 import io.culver.model.LoginName;
@@ -47,6 +48,7 @@ class RecipientsTest {
                     DirectoryRig.FORMS,
                     new IdentitySources(
                             Map.of(), IdentitySources.NONE.passwords(), Optional.of(this::search)),
+                    new DomainCaches(rig.store.registry(), DirectoryRig.FORMS, _ -> {}, rig.clock),
                     rig.clock);
 
     private Optional<LoginName> search(LoginName address) {

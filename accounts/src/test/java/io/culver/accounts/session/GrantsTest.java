@@ -69,6 +69,13 @@ class GrantsTest {
         assertTrue(renew(second).isEmpty());
     }
 
+    @Test
+    void endsWithASuspension() {
+        Octets token = issue(grants);
+        grants.refuse(USER.user()::equals);
+        assertTrue(renew(token).isEmpty());
+    }
+
     /** Several nodes may make a key at the same time, when the last one is a day old. */
     @Test
     void isValidAtOnceAtNodesThatHaveJustReadTheKeys() {

@@ -10,6 +10,7 @@ import io.culver.proto.IdCodec;
 import io.culver.proto.client.CallLimits;
 import io.culver.proto.client.Calls;
 import io.culver.proto.mailbox.v1.DirectoryGrpc;
+import io.culver.proto.mailbox.v1.ExpandGroupRequest;
 import io.culver.proto.mailbox.v1.FindRecipientRequest;
 import io.culver.proto.mailbox.v1.FindRecipientResponse;
 import io.culver.proto.mailbox.v1.HasRoomRequest;
@@ -17,6 +18,7 @@ import io.culver.proto.mailbox.v1.QuotasGrpc;
 import io.culver.proto.routing.Nodes;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.util.List;
 import java.util.Optional;
 
 /** The accounts of a mailbox service, for lookups. */
@@ -34,6 +36,7 @@ public final class GrpcOwners implements Owners {
         var request =
                 FindRecipientRequest.newBuilder()
                         .setAddress(address.value())
+                        .setForLookup(true)
                         .setForDelivery(purpose == Owners.Purpose.DELIVERY)
                         .build();
         try {
@@ -43,12 +46,27 @@ public final class GrpcOwners implements Owners {
                     new Owners.Owner(
                             IdCodec.accountId(found.getAccountId()),
                             found.getUser(),
-                            found.getIsCatchAll()));
+                            found.getIsCatchAll(),
+                            found.getIsSuspended()));
         } catch (MailException refusal) {
             if (refusal.error() == MailError.NO_SUCH_ACCOUNT) {
                 return Optional.empty();
             }
             throw refusal;
+        }
+    }
+
+    /** No group gets an address while a node up to version 0.4 runs. */
+    @Override
+    public List<String> expand(LoginName address) {
+        var request = ExpandGroupRequest.newBuilder().setAddress(address.value()).build();
+        try {
+            return calls.read(() -> directory(address).expandGroup(request)).getAddressesList();
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return List.of();
+            }
+            throw failure;
         }
     }
 

@@ -33,6 +33,9 @@ public final class QuestionLimits {
     /** Octets of a socketmap request, or of a line of a policy request: addresses are shorter. */
     public static final int LOOKUP = 2048;
 
+    /** Octets of a socketmap reply that Postfix accepts: socketmap_table(5). */
+    public static final int REPLY = 100_000;
+
     /** Digits of the length of a socketmap request. */
     public static final int LENGTH_DIGITS = 6;
 

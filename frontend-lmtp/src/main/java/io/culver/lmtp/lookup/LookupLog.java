@@ -29,9 +29,12 @@ final class LookupLog {
         }
     }
 
-    void deferred(String question, RuntimeException failure) {
+    void deferred(String question, String address, RuntimeException failure) {
         count(question, "deferred");
-        var line = log.atWarn().addKeyValue("question", question);
+        var line =
+                log.atWarn()
+                        .addKeyValue("question", question)
+                        .addKeyValue("address", LogText.of(address, LoginName.MAX_LENGTH));
         (failure instanceof MailException
                         ? line.addKeyValue("reason", failure.getMessage())
                         : line.setCause(failure))

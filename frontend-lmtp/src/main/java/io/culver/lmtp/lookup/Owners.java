@@ -5,6 +5,7 @@ import io.culver.model.AccountId;
 import io.culver.model.LoginName;
 import io.culver.model.MailException;
 import io.culver.model.Undelivered;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -39,18 +40,25 @@ public interface Owners {
      * @param user its main login name; empty from nodes up to version 0.2
      * @param isCatchAll whether it only gets the mail, as the address is nobody's
      */
-    record Owner(AccountId account, String user, boolean isCatchAll) {}
+    record Owner(AccountId account, String user, boolean isCatchAll, boolean isSuspended) {}
+
+    /** The addresses of the users behind a group's address; none for any other. */
+    List<String> expand(LoginName address);
 
     /** As {@link #find}, for any text that an MTA sends as an address. */
     default Optional<Owner> ownerOf(String address, Purpose purpose) {
+        return nameOf(address).flatMap(it -> find(it, purpose));
+    }
+
+    /** Empty if nobody can have such an address. */
+    static Optional<LoginName> nameOf(String address) {
         boolean isHalfQuoted = address.lastIndexOf('"') == 0;
-        LoginName name;
         try {
-            name = new LoginName(isHalfQuoted ? address : new MailAddress(address).name());
+            return Optional.of(
+                    new LoginName(isHalfQuoted ? address : new MailAddress(address).name()));
         } catch (IllegalArgumentException invalid) {
             return Optional.empty();
         }
-        return find(name, purpose);
     }
 
     /** Records that a message was not stored. Never fails. */

@@ -80,6 +80,7 @@ final class QuotaPolicy {
         try {
             Optional<AccountId> refusing =
                     owners.ownerOf(recipient, Owners.Purpose.OTHER)
+                            .filter(it -> !it.isSuspended()) // its user cannot make room
                             .map(Owners.Owner::account)
                             .filter(it -> !owners.hasRoom(it, octets));
             refusing.ifPresent(it ->
@@ -89,7 +90,7 @@ final class QuotaPolicy {
             log.answered(QUESTION, recipient, hasRoom);
             return hasRoom ? UNDECIDED : full;
         } catch (RuntimeException failure) {
-            log.deferred(QUESTION, failure);
+            log.deferred(QUESTION, recipient, failure);
             return "DEFER_IF_PERMIT 4.3.0 The mailbox is unavailable; try again later";
         }
     }

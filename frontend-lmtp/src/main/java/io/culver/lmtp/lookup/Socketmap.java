@@ -3,20 +3,26 @@ package io.culver.lmtp.lookup;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.culver.lmtp.limits.QuestionLimits;
+import io.culver.lmtp.protocol.MailAddress;
 import io.culver.lmtp.socket.Connection;
 import io.culver.lmtp.socket.Connection.Text;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
- * Two tables with addresses as keys. {@code recipients} has all for which mail is accepted; {@code
- * senders} has the login name of the user who may send as each.
+ * Three tables with addresses as keys. {@code recipients} has all for which mail is accepted;
+ * {@code senders} has the login name of the user who may send as each; {@code groups} has the
+ * addresses of the users behind that of a group.
  */
 final class Socketmap {
     private static final String RECIPIENTS = "recipients";
     private static final String SENDERS = "senders";
+    private static final String GROUPS = "groups";
+    private static final String FOUND = "OK ";
     private static final String NOT_FOUND = "NOTFOUND ";
 
     private final Owners owners;
@@ -56,29 +62,54 @@ final class Socketmap {
     private String reply(Text request) {
         int space = request.value().indexOf(' ');
         String table = request.value().substring(0, Math.max(0, space));
-        if (!table.equals(RECIPIENTS) && !table.equals(SENDERS)) {
-            return refusal("No such table; there are recipients and senders");
+        if (!List.of(RECIPIENTS, SENDERS, GROUPS).contains(table)) {
+            return refusal("No such table; there are recipients, senders and groups");
         }
         String address = request.value().substring(space + 1);
-        Owners.Purpose purpose =
-                table.equals(SENDERS) ? Owners.Purpose.OTHER : Owners.Purpose.DELIVERY;
         try {
-            Optional<String> value =
-                    owners.ownerOf(address, purpose)
-                            .flatMap(it ->
-                                    table.equals(SENDERS) ? sender(it) : Optional.of(address));
+            Optional<String> value = find(table, address);
             log.answered(table, address, value.isPresent());
-            return value.map(it -> "OK " + it).orElse(NOT_FOUND);
+            return value.map(it -> FOUND + it).orElse(NOT_FOUND);
         } catch (RuntimeException failure) {
-            log.deferred(table, failure);
+            log.deferred(table, address, failure);
             return "TEMP The accounts cannot be read now";
         }
+    }
+
+    private Optional<String> find(String table, String address) {
+        return switch (table) {
+            case GROUPS -> members(address);
+            case SENDERS ->
+                    owners.ownerOf(address, Owners.Purpose.OTHER).flatMap(Socketmap::sender);
+            default -> owners.ownerOf(address, Owners.Purpose.DELIVERY).map(_ -> address);
+        };
+    }
+
+    /** Postfix also asks for domains, and for the bare names of its local users. */
+    private Optional<String> members(String address) {
+        List<String> members =
+                Owners.nameOf(address)
+                        .filter(it -> it.value().indexOf('@') > 0)
+                        .map(owners::expand)
+                        .orElse(List.of());
+        String list =
+                members.stream()
+                        .map(it -> new MailAddress(it).wellFormed())
+                        .collect(Collectors.joining(","));
+        if ((FOUND + list).getBytes(UTF_8).length > QuestionLimits.REPLY) {
+            throw new MailException(
+                    MailError.LIMIT, "The addresses of the group's users are too long for Postfix");
+        }
+        return Optional.of(list).filter(it -> !it.isEmpty());
     }
 
     /** Postfix would take a name with a comma for several, and let each of them send. */
     private static Optional<String> sender(Owners.Owner owner) {
         if (owner.isCatchAll()) {
             return Optional.empty();
+        }
+        if (owner.isSuspended()) { // stops clients that have logged in to the MTA before
+            throw new MailException(MailError.LIMIT, "The domain is suspended");
         }
         if (owner.user().isEmpty()) {
             throw new MailException(

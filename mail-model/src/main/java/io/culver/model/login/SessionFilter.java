@@ -19,6 +19,25 @@ public sealed interface SessionFilter {
      */
     record OfCredential(AccountId account, String credential) implements SessionFilter {}
 
+    /**
+     * The sessions of the users in some domains. Front ends before 0.4 select none instead.
+     *
+     * @param withoutDomain whether users without a domain are selected, too
+     */
+    record OfDomains(Set<DomainName> domains, boolean withoutDomain) implements SessionFilter {
+        public OfDomains {
+            if (domains.isEmpty()) {
+                throw new IllegalArgumentException("no domain is selected");
+            }
+            domains = Set.copyOf(domains);
+        }
+
+        /** The same sessions, as version 0.4 selects them. */
+        public Range asRange() {
+            return new Range("", Integer.MAX_VALUE, domains, withoutDomain);
+        }
+    }
+
     /** The session of this name. */
     record Named(String session) implements SessionFilter {}
 
@@ -49,6 +68,7 @@ public sealed interface SessionFilter {
             case OfCredential(var account, var credential) ->
                     (account.equals(identity.account()) && credential.equals(identity.credential()))
                             || identity.isActing(account);
+            case OfDomains some -> some.asRange().includes(identity.user(), session);
             case Named(var name) -> name.equals(session);
             case Range range -> range.includes(identity.user(), session);
         };

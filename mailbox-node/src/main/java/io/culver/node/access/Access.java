@@ -356,6 +356,15 @@ public final class Access {
                 .isPresent();
     }
 
+    /**
+     * The refusal of a name that an account has. It names only an account of the caller's domains.
+     */
+    public MailException taken(Caller caller, DirectoryEntry holder, String advice) {
+        String who = has(caller, holder.login()) ? holder.login().value() : "another account";
+        return new MailException(
+                MailError.ALREADY_EXISTS, "The name is taken by " + who + "; " + advice);
+    }
+
     private static MailException unknown(LoginName name) {
         return new MailException(
                 MailError.NO_SUCH_ACCOUNT, "no such account in your domains: " + name);

@@ -90,6 +90,7 @@ public record AccessTopic(
                         logins,
                         store.directory(),
                         accounts.forms(),
+                        accounts.caches()::isSuspended,
                         config.needsSecondFactor());
         var dismissals = new Dismissals(administrators, logins, events);
         var appointments = new Appointments(administrators, dismissals, accounts.forms());

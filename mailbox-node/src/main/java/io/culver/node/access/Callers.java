@@ -25,6 +25,7 @@ public final class Callers {
     private final ConsoleLogins logins;
     private final AccountDirectory directory;
     private final NameForms forms;
+    private final Predicate<LoginName> isSuspended;
 
     /** Whether administrators need a second factor in the console. */
     private final boolean needsFactor;
@@ -34,7 +35,9 @@ public final class Callers {
             ConsoleLogins logins,
             AccountDirectory directory,
             NameForms forms,
+            Predicate<LoginName> isSuspended,
             boolean needsFactor) {
+        this.isSuspended = isSuspended;
         this.forms = forms;
         this.needsFactor = needsFactor;
         this.administrators = administrators;
@@ -123,7 +126,12 @@ public final class Callers {
     private Optional<DirectoryEntry> user(String[] key) {
         return directory
                 .findQuickly(new LoginName(key[2]))
-                .filter(it -> it.account().toString().equals(key[1]) && !it.isDisabled());
+                .filter(it -> it.account().toString().equals(key[1]) && !it.isDisabled())
+                .filter(it -> !isSuspended(it.login()));
+    }
+
+    boolean isSuspended(LoginName user) {
+        return isSuspended.test(user);
     }
 
     /** The caller with this {@link Caller#key} and their present rights; empty if they are gone. */

@@ -52,6 +52,9 @@ public record MakeLoginLink(
         if (entry.isDisabled()) {
             throw new MailException(MailError.CANNOT, "the account is disabled");
         }
+        if (topic.callers().isSuspended(entry.login())) {
+            throw new MailException(MailError.CANNOT, "the domain is suspended");
+        }
         Instant end =
                 topic.clock().instant().plus(AccessLimits.FRESH).truncatedTo(ChronoUnit.SECONDS);
         Caller maker =

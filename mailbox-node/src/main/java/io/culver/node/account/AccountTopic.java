@@ -3,6 +3,7 @@ package io.culver.node.account;
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.directory.NameForms;
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.password.Passwords;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.maildrop.AccountUidls;
@@ -35,6 +36,7 @@ public record AccountTopic(
         MailSettings settings,
         AccountUidls uidls,
         HostedDomains domains,
+        SuspendedDomains suspended,
         NameForms forms,
         Passwords passwords,
         ActingUsers actingUsers,
@@ -91,6 +93,7 @@ public record AccountTopic(
                 core.mail().settings(),
                 core.mail().uidls(),
                 core.accounts().domains(),
+                core.accounts().caches().suspended(),
                 core.accounts().forms(),
                 core.accounts().passwords(),
                 core.accounts().actingUsers(),

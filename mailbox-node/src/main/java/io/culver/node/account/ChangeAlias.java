@@ -1,5 +1,6 @@
 package io.culver.node.account;
 
+import io.culver.accounts.store.DirectoryEntry;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -8,6 +9,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import java.util.Optional;
 
 /** Fails with {@code NO_SUCH_ACCOUNT}, {@code ALREADY_EXISTS}, {@code LIMIT} or {@code INVALID}. */
 @Description(
@@ -38,9 +40,26 @@ public record ChangeAlias(
         if (remove) {
             on.accounts().names().removeAlias(account, alias);
         } else {
+            requireFree(on, account, alias);
             on.accounts().names().addAlias(account, alias);
         }
         return new Done();
+    }
+
+    /** Only makes the refusal helpful: the directory decides. */
+    static void requireFree(Call<AccountTopic> on, LoginName account, LoginName name) {
+        Optional<DirectoryEntry> holder =
+                on.directory()
+                        .find(name)
+                        .filter(it -> !it.account().equals(on.accounts().find(account)));
+        if (holder.isPresent()) {
+            throw on.topic()
+                    .access()
+                    .taken(
+                            on.caller(),
+                            holder.get(),
+                            "for one address of several people, see 'group address add'");
+        }
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.culver.node.account;
 
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.model.Release;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -28,6 +30,16 @@ public record RenameAccount(
 
     @Override
     public Done run(Call<AccountTopic> on) {
+        if (!on.caller().rights().contains(Right.SYSTEM)
+                && on.topic()
+                        .suspended()
+                        .containsDomainOf(on.accounts().names().entry(account).login())) {
+            // A name in another domain would end the suspension for this account.
+            throw new MailException(
+                    MailError.PERMISSION_DENIED,
+                    "renaming an account of a suspended domain needs the right system");
+        }
+        ChangeAlias.requireFree(on, account, newName);
         on.accounts().rename(account, newName, keep);
         return new Done();
     }

@@ -27,7 +27,8 @@ public record Domain(
         Standard storage,
         Standard messages,
         Standard mailboxes,
-        boolean counting) {
+        boolean counting,
+        boolean suspended) {
     /**
      * The standard quota for one resource.
      *
@@ -54,7 +55,8 @@ public record Domain(
                 standard.apply(QuotaResource.STORAGE),
                 standard.apply(QuotaResource.MESSAGE),
                 standard.apply(QuotaResource.MAILBOX),
-                ledger.isCounting());
+                ledger.isCounting(),
+                on.topic().suspended().contains(domain));
     }
 
     /** Such as {@code 3 of 50}. */
@@ -73,6 +75,9 @@ public record Domain(
     void print(Output out) {
         out.line("domain: %s", domain);
         displayName.ifPresent(it -> out.line("display name: %s", it));
+        if (suspended) {
+            out.line("state: suspended");
+        }
         out.line("accounts: %s", accountsText());
         out.line("allotted storage: %s", storageText());
         out.line("standard storage: %s", storage.text());

@@ -2,6 +2,7 @@ package io.culver.node.domain;
 
 import io.culver.accounts.directory.Accounts;
 import io.culver.accounts.directory.Groups;
+import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.accounts.hosting.HostedDomains;
 import io.culver.accounts.store.AccountDirectory;
 import io.culver.accounts.store.DirectoryEntry;
@@ -24,6 +25,7 @@ import java.util.Optional;
 public record DomainErasure(
         HostedDomains domains,
         Accounts accounts,
+        GroupAddresses addresses,
         Dismissals dismissals,
         GivenShares shares,
         ListIndex groupIndex) {
@@ -49,6 +51,7 @@ public record DomainErasure(
         if (hasAccounts(domain)) {
             return Optional.empty();
         }
+        addresses.removeAll(domain);
         // Other aliases could be found only by reading all accounts.
         Optional<LoginName> catchAll =
                 domains.directory().find(new LoginName("@" + domain)).map(DirectoryEntry::login);
@@ -88,6 +91,7 @@ public record DomainErasure(
         for (GroupName group : groupsOf(domain)) {
             if (groups.accounts(group).keySet().stream().allMatch(this::isErased)) {
                 group.spellings().forEach(it -> shares.end(SharingRecords.group(it)));
+                addresses.removeAll(group);
                 groups.erase(group);
             } else if (kept.size() < NAMES) {
                 kept.add(group);

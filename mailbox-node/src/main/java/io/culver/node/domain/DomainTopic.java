@@ -1,6 +1,7 @@
 package io.culver.node.domain;
 
 import io.culver.accounts.hosting.HostedDomains;
+import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.peer.StoreCopy;
@@ -24,6 +25,7 @@ import java.util.Map;
 /** Domains with their limits. */
 public record DomainTopic(
         HostedDomains domains,
+        SuspendedDomains suspended,
         QuotaLimits standardQuota,
         Administrators administrators,
         DomainErasure erasure,
@@ -45,6 +47,8 @@ public record DomainTopic(
                             ChangeDomain.class,
                             ShowDomain.class,
                             ListDomains.class,
+                            SuspendDomain.class,
+                            ResumeDomain.class,
                             RemoveDomain.class,
                             RecountDomains.class,
                             SetBrand.class,
@@ -62,11 +66,13 @@ public record DomainTopic(
 
         return new DomainTopic(
                 core.accounts().domains(),
+                core.accounts().caches().suspended(),
                 core.config().standardQuota(),
                 access.administrators(),
                 new DomainErasure(
                         core.accounts().domains(),
                         core.accounts().accounts(),
+                        core.accounts().caches().addresses(),
                         access.dismissals(),
                         MailboxTopic.givenShares(core),
                         groupIndex),

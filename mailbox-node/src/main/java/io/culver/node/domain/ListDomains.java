@@ -66,10 +66,11 @@ public record ListDomains(
     public void print(Page page, Output out) {
         for (Domain it : page.domains()) {
             out.line(
-                    "%s  accounts: %s  storage: %s%s",
+                    "%s  accounts: %s  storage: %s%s%s",
                     it.domain(),
                     it.accountsText(),
                     it.storageText(),
+                    it.suspended() ? "  suspended" : "",
                     it.displayName().map("  "::concat).orElse(""));
         }
     }

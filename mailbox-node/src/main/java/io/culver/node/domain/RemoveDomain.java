@@ -1,8 +1,11 @@
 package io.culver.node.domain;
 
+import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.model.DomainName;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
+import io.culver.model.MailError;
+import io.culver.model.MailException;
 import io.culver.node.access.Administrator;
 import io.culver.node.api.Argument;
 import io.culver.node.api.Audit;
@@ -22,7 +25,7 @@ import java.util.Optional;
         takesLong = true,
         text = {
             "Removes the standard quota, the limits, the brand, the audit lines and the receivers of a domain. Its accounts stay.",
-            "A domain without accounts is erased: it also loses its administrators, its support, and its groups without users."
+            "A domain without accounts is erased: it also loses its administrators, its support, the addresses of groups in it, and its groups without users."
         })
 public record RemoveDomain(
         @Argument(label = "DOMAIN", text = DomainChange.DOMAIN) DomainName domain)
@@ -50,6 +53,7 @@ public record RemoveDomain(
     public Removed run(Call<DomainTopic> on) {
         // First, or they would get the accounts and events of the domain's next owner.
         Optional<DomainErasure.Erased> erased = on.topic().erasure().run(domain);
+        endSuspension(on.topic().suspended(), erased.isPresent());
         List<EventReceiver.Name> own = on.topic().events().removeAll(domain);
         on.topic().rows().erase(domain);
         return new Removed(
@@ -57,6 +61,20 @@ public record RemoveDomain(
                 own.stream().map(EventReceiver.Name::value).toList(),
                 on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),
                 erased);
+    }
+
+    /** No list would show the suspension any more, and it must not end by the way. */
+    private void endSuspension(SuspendedDomains suspended, boolean isErased) {
+        suspended.check();
+        if (!suspended.contains(domain)) {
+            return;
+        }
+        if (!isErased) {
+            throw new MailException(
+                    MailError.CANNOT,
+                    "the domain is suspended: first resume it, or delete its accounts");
+        }
+        suspended.resume(domain);
     }
 
     @Override

@@ -47,6 +47,7 @@ public record ShowDomain(@Argument(label = "DOMAIN", text = DomainChange.DOMAIN)
     @Override
     public Shown run(Call<DomainTopic> on) {
         Ledger ledger = on.topic().domains().find(domain).orElseThrow(HostedDomains::unknown);
+        on.topic().suspended().check(); // another node may have just changed it
         return new Shown(
                 Domain.of(domain, ledger, on),
                 on.topic().administrators().of(domain).stream().map(Administrator::name).toList(),

@@ -1,5 +1,7 @@
 package io.culver.node.group;
 
+import io.culver.accounts.limits.GroupLimits;
+import io.culver.model.AccountId;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.api.Argument;
@@ -9,6 +11,7 @@ import io.culver.node.api.Description;
 import io.culver.node.api.Operation;
 import io.culver.node.api.Output;
 import io.culver.node.api.Right;
+import java.util.Set;
 
 /** Fails with {@code NO_SUCH_ACCOUNT} or {@code LIMIT}. */
 @Description(
@@ -26,6 +29,13 @@ public record AddToGroup(
 
     @Override
     public Done run(Call<GroupTopic> on) {
+        if (!on.topic().addresses().of(group).isEmpty()) {
+            Set<AccountId> users =
+                    on.accounts().groups().accounts(group, GroupLimits.MEMBERS).keySet();
+            if (users.size() >= GroupLimits.MEMBERS && !users.contains(on.accounts().find(user))) {
+                throw AddGroupAddress.tooManyUsers();
+            }
+        }
         on.accounts().groups().add(group, user);
         return new Done();
     }

@@ -1,5 +1,6 @@
 package io.culver.node.group;
 
+import io.culver.accounts.hosting.GroupAddresses;
 import io.culver.mailbox.MailboxService;
 import io.culver.mailbox.round.Round;
 import io.culver.node.access.Access;
@@ -10,15 +11,28 @@ import java.util.List;
 import java.util.Map;
 
 /** Groups of users. */
-public record GroupTopic(Access access, ListIndex index) implements Topic {
+public record GroupTopic(Access access, GroupAddresses addresses, ListIndex index)
+        implements Topic {
     public static final Commands<GroupTopic> COMMANDS =
             new Commands<>(
-                    List.of(AddToGroup.class, ListGroups.class, RemoveFromGroup.class),
-                    Map.of("group", "Manages groups of users, with which mailboxes are shared."));
+                    List.of(
+                            AddToGroup.class,
+                            ListGroups.class,
+                            RemoveFromGroup.class,
+                            AddGroupAddress.class,
+                            ListGroupAddresses.class,
+                            ShowAddress.class,
+                            RemoveGroupAddress.class),
+                    Map.of(
+                            "group",
+                            "Manages groups of users, with which mailboxes are shared.",
+                            "group address",
+                            "Gives several people one address."));
 
     public static GroupTopic of(MailboxService core, Access access) {
         return new GroupTopic(
                 access,
+                core.accounts().caches().addresses(),
                 new ListIndex(
                         "group-index",
                         core.accounts().store().registry(),

@@ -138,6 +138,7 @@ public final class SiteTopic implements Topic {
     private void restrict(SiteStore here) {
 
         core.copy().holdWhile(() -> !here.site().known().serves());
+        core.accounts().caches().readAnewAfter(() -> !here.site().known().serves());
         core.accounts().recipients().doubtWhile(() -> !here.formers().knownDue().isEmpty());
         StoredSuspension suspension = here.suspension();
         others.access().administrators().suspendBy(suspension);
@@ -166,6 +167,7 @@ public final class SiteTopic implements Topic {
                 accounts.appPasswords(),
                 accounts.actingUsers(),
                 accounts.revokedLogins(),
+                accounts.caches(),
                 removeReceiver,
                 new Semaphore(SiteLimits.SNAPSHOTS));
     }

@@ -44,7 +44,13 @@ class CallersTest {
     private final ConsoleLogins logins =
             new ConsoleLogins(store.registry(), store.grants(), clock, random);
     private final Callers callers =
-            new Callers(administrators, logins, store.directory(), new NameForms(""), false);
+            new Callers(
+                    administrators,
+                    logins,
+                    store.directory(),
+                    new NameForms(""),
+                    _ -> false,
+                    false);
 
     @Test
     void refusesATokenOfYesterday() {

@@ -79,6 +79,7 @@ public final class WorkInterceptor implements ServerInterceptor {
                             "JmapUsers/Upload",
                             "JmapUsers/ReadUpload",
                             "Directory/FindRecipient",
+                            "Directory/ExpandGroup",
                             "Quotas/HasRoom" ->
                             Job.Kind.COMMAND;
                     case "Changes/Contents",

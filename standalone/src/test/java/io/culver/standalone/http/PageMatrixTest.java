@@ -82,7 +82,14 @@ class PageMatrixTest {
     private static String aimedAtTheOtherDomain(String path, TwoDomains domains) {
         String other = path;
         for (String field :
-                List.of("account", "ticked", "user", "removed", "administrator", "alias")) {
+                List.of(
+                        "account",
+                        "ticked",
+                        "user",
+                        "removed",
+                        "administrator",
+                        "alias",
+                        "address")) {
             other = Link.to(other, field, TwoDomains.ALIAS_IN_OWN);
         }
         String name =

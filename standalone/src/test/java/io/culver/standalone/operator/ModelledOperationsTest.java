@@ -21,9 +21,9 @@ class ModelledOperationsTest {
     private static final Map<String, String> NOT_MODELLED =
             Map.of(
                     "concerns logins or callers, and the model has one password and no administrators: AccessMatrixTest, OwnAccountTest",
-                    "account app-password add, account app-password revoke, account consent give, account consent withdraw, account disable, account enable, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, console link, console lock-out, console sso-end, account login-link, support add, support remove, second-factor recovery-codes, limit release, second-factor begin, second-factor confirm, second-factor remove, session end",
+                    "account app-password add, account app-password revoke, account consent give, account consent withdraw, account disable, domain suspend, domain resume, account enable, account password, account second-factor, administrator add, administrator remove, administrator renew, console login, console logout, console link, console lock-out, console sso-end, account login-link, support add, support remove, second-factor recovery-codes, limit release, second-factor begin, second-factor confirm, second-factor remove, session end",
                     "changes where later mail goes, and the model delivers by login name to INBOX: SieveDeliveryTest, RecipientsTest",
-                    "absence set, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
+                    "absence set, group address add, group address remove, account alias, filter add, filter remove, sieve activate, sieve check, sieve deactivate, sieve delete, sieve delete-global, sieve put, sieve put-global",
                     "commits to the log as clients do, which the simulation of frontend-imap has, with restores to a moment",
                     "account bring-back, account restore, account undo, mailbox create, mailbox delete, mailbox rename, mailbox seen, mailbox use, message undelete, timeline undo",
                     "sets limits and times that the model never reaches: DomainsTest, TrashAndJunkTest",

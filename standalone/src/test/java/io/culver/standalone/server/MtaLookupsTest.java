@@ -170,8 +170,10 @@ class MtaLookupsTest {
                         + netstring("senders ada"));
 
         assertEquals(NOT_FOUND, postfix.reply());
-        assertEquals("PERM No such table; there are recipients and senders", postfix.reply());
-        assertEquals("PERM No such table; there are recipients and senders", postfix.reply());
+        assertEquals(
+                "PERM No such table; there are recipients, senders and groups", postfix.reply());
+        assertEquals(
+                "PERM No such table; there are recipients, senders and groups", postfix.reply());
         assertEquals("OK ada", postfix.reply());
         assertEquals(UNDECIDED, postfix.policy(tooLong, "5000"));
     }

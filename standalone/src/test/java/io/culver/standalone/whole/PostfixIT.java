@@ -4,6 +4,7 @@ import static io.culver.standalone.whole.PostfixPage.subjects;
 import static io.culver.testkit.Eventually.eventually;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.culver.model.LoginName;
 import io.culver.model.sieve.ScriptName;
@@ -11,12 +12,14 @@ import io.culver.model.sieve.ScriptText;
 import io.culver.node.grpc.OperationsClient;
 import io.culver.node.sieve.ActivateScript;
 import io.culver.node.sieve.PutScript;
+import io.culver.standalone.Culver;
 import io.culver.standalone.administration.AdministrationClient;
 import io.culver.standalone.server.CulverServer;
 import io.culver.testkit.net.LmtpClient;
 import io.culver.testkit.net.Postfix;
 import io.culver.testkit.net.SmtpSink;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,6 +102,44 @@ class PostfixIT {
                             .map(mail -> mail.mail() + " " + mail.rcpt())
                             .collect(Collectors.toSet()));
         }
+    }
+
+    /** Ada's filter sends the mail back to the group, and Cy has no room. */
+    @Test
+    void expandsAGroupAndKeepsTheMailOfASuspendedDomain() throws IOException, InterruptedException {
+        try (var outside = new SmtpSink(0, "8BITMIME");
+                Postfix postfix = page.startPostfix(outside);
+                CulverServer server = page.startCulver(postfix, Map.of())) {
+            List.of(PostfixPage.ADA, "bob@example.org", "cy@example.org").forEach(page::addAccount);
+            run("domain add example.org");
+            run("account quota cy@example.org --storage 1");
+            run("group add office ada@example.org bob@example.org cy@example.org");
+            run("group address add office info@example.org");
+            activate("redirect \"info@example.org\";");
+            run("domain suspend example.org");
+
+            try (LmtpClient stranger = postfix.connect()) {
+                stranger.play("C: XCLIENT ADDR=192.0.2.1\nS: 220\nC: HELO mx.example.com\nS: 250");
+                byte[] message = "Subject: order\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
+                assertTrue(stranger.deliver("info@example.org", message).startsWith("250"));
+            }
+            eventually(() -> postfix.logged("The domain is suspended").size() >= 3);
+            assertEquals(List.of(), postfix.logged("status=sent"));
+
+            run("domain resume example.org");
+            eventually(() -> postfix.logged("status=sent").size() == 4);
+            run("account quota cy@example.org --storage 1M");
+            eventually(() -> postfix.logged("status=sent").size() == 6 && postfix.isIdle());
+            assertEquals(List.of("order", "Your mail filter failed"), subjects(server));
+            assertEquals(List.of(), postfix.logged("status=bounced"));
+        }
+    }
+
+    private void run(String command) {
+        Stream<String> words =
+                Stream.concat(
+                        Stream.of(command.split(" ", -1)), Stream.of("--data=" + page.data()));
+        assertEquals(0, Culver.run(words.toArray(String[]::new)), command);
     }
 
     private void activate(String script) {

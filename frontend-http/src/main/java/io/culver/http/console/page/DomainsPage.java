@@ -19,9 +19,11 @@ import io.culver.node.domain.ChangeDomain;
 import io.culver.node.domain.Domain;
 import io.culver.node.domain.ListDomains;
 import io.culver.node.domain.RemoveDomain;
+import io.culver.node.domain.ResumeDomain;
 import io.culver.node.domain.SetBrand;
 import io.culver.node.domain.ShowDomain;
 import io.culver.node.domain.ShowDomainAudit;
+import io.culver.node.domain.SuspendDomain;
 import io.culver.node.file.DeleteFile;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,17 @@ final class DomainsPage {
                     Route.post(
                             "/domains/remove",
                             Confirmation.before("domain", "domain", DomainsPage::remove),
+                            DomainsPage::show),
+                    Route.post(
+                            "/domains/suspend",
+                            Confirmation.before(
+                                    "suspension",
+                                    "domain",
+                                    visit -> saved(visit, new SuspendDomain(domain(visit)))),
+                            DomainsPage::show),
+                    Route.post(
+                            "/domains/resume",
+                            visit -> saved(visit, new ResumeDomain(domain(visit))),
                             DomainsPage::show),
                     Route.get("/domains/audit", DomainsPage::audit),
                     Route.post("/domains/brand", DomainsPage::brand, DomainsPage::show),

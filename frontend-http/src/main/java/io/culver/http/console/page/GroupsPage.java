@@ -7,15 +7,20 @@ import io.culver.http.web.Response;
 import io.culver.model.GroupName;
 import io.culver.model.LoginName;
 import io.culver.node.api.Operation;
+import io.culver.node.group.AddGroupAddress;
 import io.culver.node.group.AddToGroup;
+import io.culver.node.group.ListGroupAddresses;
 import io.culver.node.group.ListGroups;
 import io.culver.node.group.RemoveFromGroup;
+import io.culver.node.group.RemoveGroupAddress;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 
-/** Groups and their users. A group exists while it has any. */
+/** Groups with their users and addresses. A group is listed while it has users. */
 final class GroupsPage {
     static final List<Route> ROUTES =
             List.of(
@@ -27,6 +32,22 @@ final class GroupsPage {
                     Route.post(
                             "/groups/remove",
                             visit -> change(visit, "group", "removed", RemoveFromGroup::new),
+                            GroupsPage::show),
+                    Route.post(
+                            "/groups/add-address",
+                            visit -> change(visit, "group", "address", AddGroupAddress::new),
+                            GroupsPage::show),
+                    Route.post(
+                            "/groups/remove-address",
+                            Confirmation.before(
+                                    "group-address",
+                                    "removed",
+                                    visit ->
+                                            change(
+                                                    visit,
+                                                    "group",
+                                                    "removed",
+                                                    RemoveGroupAddress::new)),
                             GroupsPage::show));
 
     private GroupsPage() {}
@@ -38,10 +59,23 @@ final class GroupsPage {
                 Map.of(
                         "group",
                         group,
+                        "addresses",
+                        group.map(it -> addresses(visit, it)).orElse(List.of()),
                         "page",
                         visit.run(
                                 new ListGroups(
                                         group, visit.form().text("after"), Optional.empty()))));
+    }
+
+    private static List<LoginName> addresses(Visit visit, GroupName group) {
+        try {
+            return visit.run(new ListGroupAddresses(group)).addresses();
+        } catch (StatusRuntimeException failure) {
+            if (failure.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
+                return List.of(); // there are none while a node of 0.4 runs
+            }
+            throw failure;
+        }
     }
 
     private static Response change(

@@ -1,12 +1,17 @@
 package io.culver.node.site.rescue;
 
 import io.culver.accounts.codec.LedgerCodec;
+import io.culver.accounts.hosting.GroupAddresses;
+import io.culver.accounts.hosting.SuspendedDomains;
 import io.culver.accounts.hosting.ledger.DomainSettings;
 import io.culver.accounts.hosting.ledger.Ledger;
 import io.culver.accounts.store.Registry;
 import io.culver.mailbox.contents.StoredGlobalScripts;
 import io.culver.mailbox.store.IndexManifest;
 import io.culver.model.AccountId;
+import io.culver.model.DomainName;
+import io.culver.model.GroupName;
+import io.culver.model.LoginName;
 import io.culver.model.MailError;
 import io.culver.model.MailException;
 import io.culver.model.Octets;
@@ -75,6 +80,8 @@ record LostRow(
             case RECEIVER -> receiver();
             case DOMAIN -> unlessChanged(this::domain);
             case BRAND -> unlessChanged(this::brand);
+            case SUSPENSION -> unlessChanged(this::suspension);
+            case GROUP_ADDRESS -> unlessChanged(this::groupAddress);
             case PERSON -> person();
         };
     }
@@ -220,6 +227,37 @@ record LostRow(
         return List.of(
                 LostChange.withOptions(
                         settings(own).isEmpty() ? "domain add" : "domain set", options, name));
+    }
+
+    private List<LostChange> suspension() {
+        var domain = new DomainName(key.name());
+        if (there.isEmpty()) {
+            return List.of(LostChange.command("domain resume", domain));
+        }
+        SuspendedDomains suspended = rescue.parts().domains().suspended();
+        return List.of(
+                LostChange.command("domain suspend", domain)
+                        .last()
+                        .repeatedBy(() -> suspended.suspend(domain)));
+    }
+
+    /** An address that went to another group is not removed by itself, as its mail would bounce. */
+    private List<LostChange> groupAddress() {
+        var address = new LoginName(key.name());
+        GroupAddresses addresses = rescue.parts().domains().addresses();
+        List<LostChange> changes = new ArrayList<>();
+        if (own.isPresent()) {
+            GroupName group = GroupAddresses.groupIn(own.get());
+            LostChange removal = LostChange.command("group address remove", group, address);
+            changes.add(
+                    there.isPresent()
+                            ? removal
+                            : removal.repeatedBy(() -> addresses.remove(group, address)));
+        }
+        there.map(GroupAddresses::groupIn)
+                .map(group -> LostChange.command("group address add", group, address).last())
+                .ifPresent(changes::add);
+        return changes;
     }
 
     /** Last, as its domain may have to be added. */

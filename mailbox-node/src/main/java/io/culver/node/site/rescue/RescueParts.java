@@ -3,6 +3,7 @@ package io.culver.node.site.rescue;
 import io.culver.accounts.credential.ActingUsers;
 import io.culver.accounts.credential.AppPasswords;
 import io.culver.accounts.credential.CredentialRepository;
+import io.culver.accounts.hosting.DomainCaches;
 import io.culver.accounts.password.Passwords;
 import io.culver.accounts.session.RevokedLogins;
 import io.culver.node.event.domain.EventReceiver;
@@ -22,5 +23,6 @@ public record RescueParts(
         AppPasswords appPasswords,
         ActingUsers actingUsers,
         RevokedLogins revokedLogins,
+        DomainCaches domains,
         Consumer<EventReceiver.Name> removeReceiver,
         Semaphore room) {}

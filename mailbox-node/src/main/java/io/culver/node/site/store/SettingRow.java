@@ -14,6 +14,8 @@ public enum SettingRow {
     RECEIVER("receiver|receivers-of @.*"),
     DOMAIN("domain .*"),
     BRAND("domain-brand @.*"),
+    SUSPENSION("suspended-domains"),
+    GROUP_ADDRESS("group-addresses @.*"),
     PERSON("person-...");
 
     private final Pattern sections;
